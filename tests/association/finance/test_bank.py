@@ -13,8 +13,6 @@ from association.finance.bank import services
 from association.finance.bank.models import BankLine
 from association.finance.bank.statement_import import ImportCounts, import_statement
 from association.finance.models import Payment
-from association.finance.services.invoices import Customer
-from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -24,7 +22,6 @@ from tests.association.finance.factories import (
     make_invoice,
     make_statement,
     pay,
-    reload_invoice,
     set_finance_settings,
 )
 from tests.cms.imports.helpers import xlsx_bytes
@@ -106,18 +103,6 @@ def test_unknown_columns_are_imported_only_as_they_were_previewed(staff_client):
     assert "a expiré" in client.post(url, data | {"statement": "forged"}).text
 
 
-def test_line_is_recorded_once_and_is_pending_again_if_its_payment_is_cancelled():
-    invoice = make_invoice(100)
-    line = make_bank_line("VIR OPCO", 120)
-    reconcile(line, invoice)
-    with pytest.raises(BusinessRuleError, match="déjà rapproché"):
-        reconcile(line, make_invoice(120))
-    payment = Payment.objects.with_credit().get()
-    assert (payment.credit, payment.reference, reload_invoice(invoice).outstanding) == (20, "VIR OPCO", 0)
-    cancel_payment(payment=payment, reason="Erreur de client")
-    assert BankLine.objects.pending().get().remainder == 120
-
-
 def test_reopened_line_matches_its_payment_instead_of_recording_another():
     invoice = make_invoice(200)
     line = make_bank_line(invoice.number, 100)
@@ -126,15 +111,6 @@ def test_reopened_line_matches_its_payment_instead_of_recording_another():
     [match] = services.match_lines(BankLine.objects.pending())
     services.reconcile(line=line, candidates=match.suggestions[0])
     assert Payment.objects.get().bank_lines.get() == line
-
-
-def test_line_for_several_customers_must_equal_their_invoices():
-    first, second, third = (make_invoice(100, customer=Customer(name)) for name in ("Léa", "Noé", "Zoé"))
-    line = make_bank_line("HELLOASSO", 300)
-    with pytest.raises(BusinessRuleError, match="plusieurs clients"):
-        reconcile(line, first, second)
-    reconcile(line, first, second, pay(third))
-    assert [(payment.amount, payment.reference) for payment in line.payments.all()] == [(100, "")] * 3
 
 
 def test_matching_takes_a_constant_number_of_queries(django_assert_num_queries):

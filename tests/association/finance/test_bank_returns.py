@@ -185,53 +185,6 @@ def test_line_is_imported_once_booked_and_becomes_a_task_once_cancelled():
     assert reload_invoice(invoice).outstanding == 250
 
 
-def test_fee_is_posted_and_reversed_if_its_line_is_reopened():
-    line = make_bank_line("FRAIS DE TENUE DE COMPTE", "-9,10")
-    services.reconcile(line=line, candidates=(), fee=Decimal("9.10"))
-    assert get_balances() == {"bank": Decimal("-9.10"), "bank_fee": Decimal("9.10")}
-    assert not BankLine.objects.pending()
-    assert (
-        JournalLine.objects.first().entry.label == f"Frais bancaires du {today():%d/%m/%Y} (tenue de compte)"
-    )
-    services.reopen_line(line=line)
-    assert (get_balances(), BankLine.objects.pending().get()) == ({}, line)
-
-
-def test_deposit_net_of_fees_has_one_entry_and_one_of_its_cheques_comes_back_with_fees():
-    invoices = [bill("Léa", 100), bill("Noé", 200)]
-    pay(invoices[0])
-    line = make_bank_line("REMISE CHEQUES", 297)
-    candidates = services.get_candidates([line])
-    with pytest.raises(BusinessRuleError, match=r"il faut 299,00"):
-        services.reconcile(line=line, candidates=candidates, fee=Decimal(2))
-    services.reconcile(line=line, candidates=candidates, fee=Decimal(3))
-    assert get_balances() == {"bank": 297, "bank_fee": 3}
-    assert get_bank_moves() == [100, -100, 297]
-
-    debit = make_bank_line("CHEQUE IMPAYE", -115)
-    services.reconcile(line=debit, candidates=services.get_origins(amount__lte=115), fee=Decimal(15))
-    assert [reload_invoice(invoice).outstanding for invoice in invoices] == [100, 0]
-    assert (BankLine.objects.pending().count(), get_balances()) == (0, {"bank": 182, "bank_fee": 18})
-    assert get_bank_moves() == [100, -100, 297, -115]
-    assert Payment.objects.received().count() == 1
-
-
-def test_return_cannot_undo_money_received_after_it():
-    cheque = pay(bill("Léa", 150), received_on=ago(20), means="cheque")
-    same_day = pay(bill("Noé", 150), received_on=ago(2), means="transfer")
-    pay(bill("Zoé", 150), received_on=ago(1), means="cheque")
-    make_bank_line("VIR SEPA INCONNU", 150, on=ago(1))
-    debit = make_bank_line("CHEQUE IMPAYE 1234567", -150, on=ago(2))
-    choices = services.get_origin_choices(debit)
-    assert [item.number for item in choices] == [cheque.number, same_day.number]
-    later_payment, later_credit = (item for item in services.get_origins() if item not in choices)
-    for item in (later_payment, later_credit):
-        with pytest.raises(BusinessRuleError, match="reçue après lui"):
-            services.reconcile(line=debit, candidates=[item])
-    services.reconcile(line=debit, candidates=choices[1:])
-    assert Payment.objects.exclude(cancelled_on=None).get() == same_day
-
-
 def test_return_of_an_imported_payment_reaches_the_accountant():
     invoice = make_invoice(250, customer=Customer("Clinique du Parc"), on=ago(200), imported=True)
     pay(invoice, received_on=ago(20), imported=True, means="cheque")
@@ -286,15 +239,6 @@ def test_transfer_for_two_hospitals_is_one_line_of_the_bank_account_and_so_is_ea
     assert (get_bank_moves(), get_balances()) == ([1500], {"bank": 1500})
     accept(make_bank_line("RETOUR VIR CH PAU", -600))
     assert (get_bank_moves(), get_balances()) == ([1500, -600], {"bank": 900})
-
-
-def test_reopened_line_keeps_its_payments_in_the_bank_and_loses_its_fee():
-    bill("CH Dax", 900), bill("CH Pau", 600)
-    line = make_bank_line("VIR", 1490)
-    services.reconcile(line=line, candidates=services.get_candidates([line]), fee=Decimal(10))
-    for _ in range(2):
-        services.reopen_line(line=line)
-    assert (get_bank_moves(), get_balances()) == ([1490, 10], {"bank": 1500})
 
 
 @pytest.mark.parametrize(

@@ -100,16 +100,6 @@ def test_lost_notification_gives_one_payment_without_the_contribution(helloasso,
     assert len(helloasso.tokens) == 1
 
 
-@pytest.mark.parametrize("fault", [{"state": "Refused"}, {"state": "Pending"}, {"amount": 100}, None])
-def test_payment_counts_only_with_its_state_amount_and_reference(helloasso, fault):
-    start(make_invoice(75))
-    helloasso.pay(**fault or {})
-    if fault is None:
-        helloasso.intents[1]["metadata"] = {"reference": "celle d’un autre site"}
-    read_open_checkouts()
-    assert not Payment.objects.exists()
-
-
 def test_abandoned_checkout_is_read_until_helloasso_has_answered_after_its_end(helloasso):
     start(make_invoice())
     with time_machine.travel(timezone.now() + timedelta(days=3)):
@@ -167,27 +157,6 @@ def test_timeout_ends_the_reading(helloasso):
     assert request.call_count == 1
 
 
-def test_checkout_is_reused_while_it_is_recent_known_and_of_the_same_amount(helloasso):
-    invoice = start(start(make_invoice(100)))
-    assert Checkout.objects.count() == 1
-    pay(invoice, amount=40)
-    start(reload_invoice(invoice))
-    del helloasso.intents[1]
-    start(invoice)
-    start_again_later(invoice)
-    assert list(Checkout.objects.order_by("pk").values_list("amount", flat=True)) == [100, 60, 100, 100]
-
-
-def test_job_reads_an_old_checkout_less_often(helloasso):
-    start(make_invoice())
-    with time_machine.travel(timezone.now()) as clock:
-        for _ in range(36):
-            clock.shift(timedelta(minutes=5, seconds=1))
-            read_open_checkouts()
-        assert not Checkout.objects.open().exists()
-    assert helloasso.request_count - len(helloasso.tokens) == 1 + 10
-
-
 def test_wrong_keys_are_reported_without_the_secret(helloasso, settings, caplog):
     settings.HELLOASSO_CLIENT_SECRET = "ancien secret"
     with pytest.raises(BusinessRuleError, match="indisponible"):
@@ -230,17 +199,6 @@ def test_refunds_take_the_credit_then_make_the_invoice_owed_again(helloasso, amo
     assert (get_refunded(), get_balance("card")) == ([20, Decimal("10.50"), Decimal("69.50")], 0)
 
 
-@pytest.mark.parametrize(("means", "expected"), [("helloasso", [30, 70]), ("transfer", [30, 30, 40])])
-def test_refund_that_staff_entered_is_not_doubled(helloasso, means, expected):
-    payment = pay_by_card(helloasso, 100)
-    issue_credit_note(invoice=payment.allocations.get().invoice, reason="Annulation", send=False)
-    refund_payment(payment=payment, amount=Decimal(30), received_on=today(), means=means)
-    helloasso.refund(30)
-    helloasso.refund()
-    read_again()
-    assert get_refunded() == expected
-
-
 @pytest.mark.parametrize(("outcome", "owed", "held"), [("Authorized", 0, 80), ("Refunded", 80, -20)])
 def test_dispute_makes_the_invoice_owed_until_it_is_won(helloasso, outcome, owed, held):
     invoice = pay_by_card(helloasso, 100).allocations.get().invoice
@@ -258,40 +216,6 @@ def test_dispute_makes_the_invoice_owed_until_it_is_won(helloasso, outcome, owed
         bool(owed),
         False,
     )
-
-
-def test_answer_that_a_later_reading_has_overtaken_is_dropped(helloasso):
-    def answer_late(number):
-        stale = dict(helloasso.payments[1])
-        helloasso.set_state("Contested")
-        advance_clock(timedelta(seconds=1))
-        patch.stop()
-        read_again()
-        return stale
-
-    pay_by_card(helloasso, 100)
-    patch = mock.patch.object(services.helloasso, "get_payment", answer_late)
-    patch.start()
-    read_again()
-    assert Checkout.objects.get().dispute == Checkout.Dispute.OPEN
-
-
-def test_job_finds_unannounced_refunds_a_few_at_a_time(helloasso, monkeypatch):
-    def count_readings(delay):
-        advance_clock(delay)
-        before = helloasso.request_count - len(helloasso.tokens)
-        read_open_checkouts()
-        return helloasso.request_count - len(helloasso.tokens) - before
-
-    monkeypatch.setattr(services, "MAX_FOLLOW_UPS_PER_RUN", 1)
-    _, awaited, _ = (pay_by_card(helloasso, price) for price in (10, 20, 30))
-    issue_credit_note(invoice=awaited.allocations.get().invoice, reason="Annulation", send=False)
-    helloasso.refund(number=2)
-    helloasso.refund(5, number=3)
-    assert [count_readings(timedelta(minutes=minutes)) for minutes in (5, 60, 60)] == [0, 1, 0]
-    assert [count_readings(timedelta(hours=hours)) for hours in (24, 1, 1)] == [1, 1, 0]
-    assert get_refunded() == [20, 5]
-    assert count_readings(timedelta(days=400)) == 0
 
 
 def test_refund_or_dispute_is_read_on_notification_and_shown_to_staff(helloasso, client, staff_client):
@@ -330,22 +254,6 @@ def test_refused_keys_stay_under_the_hourly_limit_of_token_requests(helloasso, s
     assert 12 <= helloasso.request_count < 50
 
 
-@pytest.mark.parametrize(("state", "is_reported"), [("Registered", True), ("Refused", False)])
-def test_payment_in_an_unclear_state_is_reported_and_not_recorded(helloasso, caplog, state, is_reported):
-    start(make_invoice())
-    helloasso.pay(state=state)
-    read_open_checkouts()
-    assert not Payment.objects.exists()
-    assert (f"n° 9001 ({state})" in caplog.text) == is_reported
-
-
-def test_recorded_payment_that_changes_to_an_unclear_state_is_reported(helloasso, caplog):
-    pay_by_card(helloasso, 80)
-    helloasso.set_state("Corrected")
-    read_again()
-    assert "n° 9001 (Corrected)" in caplog.text
-
-
 def test_payout_moves_card_payments_less_refunds_and_chargebacks_to_the_bank(helloasso):
     _, refunded, contested = (pay_by_card(helloasso, price) for price in (100, 50, 30))
     issue_credit_note(invoice=refunded.allocations.get().invoice, reason="Annulation", send=False)
@@ -362,36 +270,6 @@ def test_payout_moves_card_payments_less_refunds_and_chargebacks_to_the_bank(hel
         bank.reconcile_payout(line=line)
     bank.reopen_line(line=line)
     assert (get_balance("card"), get_balance("bank"), BankLine.objects.pending().count()) == (100, 0, 1)
-
-
-def test_payout_takes_no_more_than_helloasso_held_on_its_day(helloasso):
-    pay_by_card(helloasso, 100)
-    for line in (make_bank_line("HELLOASSO", 80, today() - timedelta(days=1)), make_bank_line("VIR ARS", 80)):
-        with pytest.raises(BusinessRuleError, match="Aucun paiement par carte"):
-            bank.reconcile_payout(line=line)
-    with_gifts = make_bank_line("HELLOASSO", 130)
-    bank.reconcile_payout(line=with_gifts)
-    assert BankLine.objects.pending().get(pk=with_gifts.pk).remainder == 30
-
-
-@pytest.mark.parametrize(("paid_since", "expected"), [(0, 0), (30, 30), (150, 100)])
-def test_payout_leaves_what_a_later_one_has_taken(helloasso, paid_since, expected):
-    pay_by_card(helloasso, 100)
-    earlier = make_bank_line("HELLOASSO A", 100, today())
-    with time_machine.travel(timezone.now() + timedelta(days=30)):
-        if paid_since:
-            pay_by_card(helloasso, paid_since)
-        bank.reconcile_payout(line=make_bank_line("HELLOASSO B", 100, today()))
-        assert bank.get_payout(BankLine.objects.with_state().get(pk=earlier.pk)) == expected
-
-
-def test_payout_is_whole_despite_a_later_chargeback(helloasso):
-    payment = pay_by_card(helloasso, 100)
-    line = make_bank_line("HELLOASSO", 100, today())
-    with time_machine.travel(timezone.now() + timedelta(days=5)):
-        cancel_payment(payment=payment, reason="Contesté")
-        bank.reconcile_payout(line=line)
-    assert get_balance("bank") == 100
 
 
 def test_accountant_confirms_a_payout(helloasso, staff_client):

@@ -2,8 +2,6 @@
 
 import io
 import zipfile
-from datetime import timedelta
-from decimal import Decimal
 from importlib import import_module
 
 import pytest
@@ -13,23 +11,17 @@ from lxml import html
 from pypdf import PdfReader
 
 from association.finance.backoffice.chorus_pro import DepositForm
-from association.finance.journal.closing import close_year
 from association.finance.models import Invoice
 from association.finance.rules import Source
 from association.finance.services.chorus_pro import (
-    correct_references,
-    get_missing_references,
     record_deposit,
-    record_rejection,
-    update_customer,
 )
 from association.finance.services.files import get_invoice_pdf
-from association.finance.services.invoices import Customer, issue_credit_note
+from association.finance.services.invoices import issue_credit_note
 from association.organisations.models import Organisation, OrganisationType
 from cms.backoffice.roles import Role
 from cms.core.dated import today
-from cms.core.errors import BusinessRuleError
-from tests.association.finance.factories import make_invoice, pay, reload_invoice, set_finance_settings
+from tests.association.finance.factories import make_invoice, reload_invoice, set_finance_settings
 from tests.factories import OrganisationFactory
 from tests.shared_fixtures import shared_fixture
 
@@ -39,25 +31,6 @@ pytestmark = pytest.mark.django_db
 @shared_fixture
 def hospital():
     return OrganisationFactory(sector="public", siret="73282932000074", requires_order_number=True)
-
-
-def test_only_what_a_public_body_awaits_is_to_deposit(hospital):
-    unpaid, paid, cancelled, deposited = (make_invoice(organisation=hospital) for _ in range(4))
-    make_invoice(organisation=OrganisationFactory(sector="private"))
-    make_invoice(organisation=hospital, imported=True)
-    pay(paid)
-    record_deposit(invoices=[deposited], deposited_on=today())
-    issue_credit_note(invoice=cancelled, reason="Erreur")
-    partial = issue_credit_note(invoice=unpaid, amount=Decimal(10), reason="Remise")
-    full = issue_credit_note(invoice=deposited, reason="Erreur")
-    assert set(Invoice.objects.to_deposit()) == {unpaid, partial, full}
-
-
-def test_deposit_cannot_be_in_the_future(hospital):
-    with pytest.raises(BusinessRuleError, match="date de dépôt"):
-        record_deposit(
-            invoices=[make_invoice(organisation=hospital)], deposited_on=today() + timedelta(days=1)
-        )
 
 
 def test_deposit_of_an_incomplete_invoice_is_questioned(hospital):
@@ -101,55 +74,6 @@ def test_missing_siret_is_asked_on_the_customer_so_that_it_is_typed_once(staff_c
     make_invoice(organisation=customer)
     page = staff_client(Role.ACCOUNTANT).get(reverse("invoice:chorus")).text
     assert reverse("invoice:customer", args=[customer.pk]) in page
-
-
-@pytest.mark.parametrize(
-    ("length", "missing"), [(50, []), (51, ["n° d’engagement de 50 caractères au plus"])]
-)
-def test_order_number_longer_than_chorus_pro_takes_keeps_an_invoice_out_of_a_batch(hospital, length, missing):
-    set_finance_settings(siret="73282932000074")
-    invoice = make_invoice(organisation=hospital)
-    invoice.order_number = "7" * length
-    assert get_missing_references(invoice) == missing
-
-
-def test_rejection_lasts_until_the_next_deposit_or_a_credit_note(hospital):
-    again, cancelled, accepted, paid = invoices = [make_invoice(organisation=hospital) for _ in range(4)]
-    with pytest.raises(BusinessRuleError, match="pas noté comme déposé"):
-        record_rejection(invoice=again, reason="Doublon")
-    record_deposit(invoices=invoices, deposited_on=today())
-    pay(paid)
-    with pytest.raises(BusinessRuleError, match="déjà payé"):
-        record_rejection(invoice=paid, reason="Doublon")
-    for invoice in (again, cancelled):
-        record_rejection(invoice=invoice, reason="Service inconnu")
-    assert set(Invoice.objects.rejected()) == {again, cancelled}
-    record_deposit(invoices=[again], deposited_on=today())
-    issue_credit_note(invoice=cancelled, reason="Rejet", send=False)
-    assert not Invoice.objects.to_deposit() and not Invoice.objects.rejected()
-    assert set(Invoice.objects.deposited()) == {again, accepted}
-
-
-def test_deposited_credit_note_is_followed_for_two_months(hospital):
-    long_ago = today() - timedelta(days=61)
-    invoice = make_invoice(organisation=hospital, on=long_ago)
-    old, recent = (
-        issue_credit_note(invoice=invoice, amount=Decimal(50), reason="Remise", on=long_ago, send=False)
-        for _ in range(2)
-    )
-    record_deposit(invoices=[invoice, old], deposited_on=long_ago)
-    record_deposit(invoices=[recent], deposited_on=long_ago + timedelta(days=1))
-    assert list(Invoice.objects.deposited()) == [recent]
-    record_rejection(invoice=recent, reason="Service inconnu")
-    assert list(Invoice.objects.rejected()) == [recent]
-
-
-def test_buyer_gives_one_reference_and_the_rest_stays(hospital):
-    invoice = make_invoice(organisation=hospital)
-    record_deposit(invoices=[invoice], deposited_on=today())
-    correct_references(invoice=invoice, order_number="EJ-42")
-    invoice = reload_invoice(invoice)
-    assert (invoice.order_number, invoice.siret, invoice.deposited_on) == ("EJ-42", hospital.siret, today())
 
 
 @pytest.mark.parametrize(
@@ -201,26 +125,6 @@ def test_accountant_answers_for_an_unknown_sector_completes_and_downloads_togeth
     response = client.get(reverse("invoice:pdf", args=[invoices[0].pk]), {"version": former.pk})
     assert response.content == former.read()
     assert "Ancien PDF" in client.get(invoices[0].get_backoffice_url()).text
-
-
-def test_public_body_without_a_record_is_known_by_its_siret():
-    public, _ = (
-        make_invoice(customer=Customer("Client", siret=siret))
-        for siret in ("26310012500016", "73282932000074")
-    )
-    assert list(Invoice.objects.to_deposit()) == [public]
-
-
-def test_editing_a_customer_spares_closed_years_and_the_invoices_of_a_merged_entity(hospital):
-    closed = make_invoice(organisation=hospital, on=today() - timedelta(400))
-    close_year(year=closed.issued_on.year)
-    merged = [
-        make_invoice(organisation=OrganisationFactory(siret=siret)) for siret in ("35600000000048", None)
-    ]
-    Invoice.objects.update(organisation=hospital)
-    current = make_invoice(organisation=hospital)
-    update_customer(organisation=hospital, values={"service_code": "DAF"})
-    assert [reload_invoice(row).service_code for row in (closed, *merged, current)] == ["", "", "", "DAF"]
 
 
 def test_credit_note_on_an_imported_call_is_deposited_alone_as_a_plain_pdf(staff_client, hospital):

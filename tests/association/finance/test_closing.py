@@ -11,7 +11,6 @@ from association.finance.backoffice.closing import ClosingView
 from association.finance.journal import closing
 from association.finance.journal.models import FinancialYear, JournalEntry, JournalLine
 from association.finance.models import Payment
-from association.finance.rules import describe_date_doubt
 from association.finance.services.invoices import issue_credit_note, write_off
 from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
@@ -125,20 +124,6 @@ def test_screens_open_on_last_year_in_january_until_it_is_closed():
     assert closing.get_working_year(date(YEAR + 1, 2, 1)) == YEAR + 1
     closing.close_year(year=YEAR)
     assert closing.get_working_year(NEW_YEAR) == YEAR + 1
-
-
-@pytest.mark.parametrize(
-    ("day", "issued_on", "closed_year", "doubt"),
-    [
-        (date(2026, 12, 20), date(2026, 12, 31), 2025, ""),
-        (date(2016, 1, 2), date(2026, 12, 31), 0, "précède de plus de deux mois"),
-        (date(2026, 1, 4), date(2025, 11, 1), 0, "près d’un an"),
-        (date(2026, 12, 20), date(2026, 12, 1), 2026, "1er janvier 2027"),
-    ],
-)
-def test_implausible_date_is_questioned(day, issued_on, closed_year, doubt):
-    found = describe_date_doubt(day, issued_on=issued_on, closed_year=closed_year, today=date(2027, 1, 4))
-    assert doubt in found if doubt else not found
 
 
 def test_confirmation_holds_for_one_date_only():

@@ -17,8 +17,6 @@ from association.finance.services.invoices import issue_credit_note
 from association.finance.services.sending import resend_invoice
 from association.finance.tasks import store_missing_files
 from association.organisations.services.contacts import set_billing_email
-from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from cms.mail.models import Attachment, Message
 from tests.association.finance.factories import IBAN, make_invoice, reload_invoice, set_finance_settings
 from tests.cms.documents.pdf_parser import parse_pdf
@@ -59,10 +57,6 @@ def test_billing_contact_comes_after_the_address_of_the_invoice_and_before_the_u
     resend_invoice(invoice=invoice)
     addresses = Message.objects.order_by("pk").values_list("address", flat=True)
     assert list(addresses) == ["compta@ch.invalid", "daf@ch.invalid", "accueil@ch.invalid"]
-
-
-def test_invoice_issued_by_staff_is_stored_even_if_it_is_not_sent(create_staff_user):
-    assert make_invoice(user=create_staff_user(Role.ACCOUNTANT)).files.count() == 1
 
 
 def test_worker_stores_once_with_the_ways_to_pay_of_the_day_of_issue(hospital):
@@ -112,12 +106,6 @@ def test_corrected_references_make_a_new_file_and_keep_the_former(hospital):
     former, current = invoice.files.all()
     assert former.read() == sent and former.replaced_on
     assert current.read() == get_invoice_pdf(invoice) and "EJ-42" in parse_pdf(current.read()).words
-
-
-@pytest.mark.parametrize("siret", ["35600000000048", ""])
-def test_siren_of_the_buyer_cannot_change_or_be_erased(hospital, siret):
-    with pytest.raises(BusinessRuleError, match="par un avoir"):
-        correct(make_invoice(organisation=hospital), siret=siret)
 
 
 def test_purge_deletes_the_file(hospital, django_capture_on_commit_callbacks):

@@ -7,12 +7,11 @@ from django.urls import reverse
 
 from association.finance.backoffice.free_invoice import FreeInvoiceForm
 from association.finance.journal.models import JournalLine
-from association.finance.models import Invoice, Payment
-from association.finance.rules import Source
+from association.finance.models import Invoice
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.mail.models import Message
-from tests.association.finance.factories import make_invoice, pay, set_finance_settings
+from tests.association.finance.factories import set_finance_settings
 from tests.factories import OrganisationFactory
 
 pytestmark = pytest.mark.django_db
@@ -73,10 +72,3 @@ def test_organisation_gives_its_service_code_but_not_the_order_number_of_its_due
     form = FreeInvoiceForm(fill(organisation=hospital.pk, customer_name="", customer_address="", email=""))
     assert form.is_valid() and [line.total for line in form.lines] == [Decimal(1200)]
     assert (form.customer.service_code, form.customer.order_number) == ("DAF", "")
-
-
-def test_training_staff_see_neither_free_invoices_nor_their_payments(create_staff_user):
-    pay(make_invoice(source=Source.OTHER))
-    for model in (Invoice, Payment):
-        assert not model.objects.for_staff(create_staff_user(Role.TRAINING_MANAGER)).exists()
-        assert model.objects.for_staff(create_staff_user(Role.ACCOUNTANT)).exists()

@@ -21,7 +21,7 @@ from cms.core.dated import today
 from tests.association.finance.factories import make_invoice, pay, read_fec, set_finance_settings
 from tests.factories import OrganisationFactory, UserFactory
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("blank_invoices")]
 
 
 def get_amounts(start=date.min, end=date.max):

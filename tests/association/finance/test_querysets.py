@@ -6,34 +6,38 @@ import pytest
 
 from association.finance.espace import InvoiceListView
 from association.finance.espace_menu import has_invoices, overdue_invoice_panels
-from association.finance.models import BankLine, Invoice, InvoiceLine, Payment
+from association.finance.journal.models import JournalEntry, JournalExport
+from association.finance.models import Invoice, InvoiceLine, Payment
 from association.finance.public import InvoicePage
 from association.finance.rules import Source
-from association.finance.services.chorus_pro import record_deposit
-from association.finance.services.invoices import Customer, issue_credit_note, write_off
-from association.finance.services.payments import cancel_payment, refund_payment
+from association.finance.services.invoices import issue_credit_note
+from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.association.finance.factories import make_invoice, pay
+from tests.association.finance.rows import (
+    ago,
+    create_checkout,
+    create_credit_note,
+    create_invoice,
+    create_payment,
+)
 from tests.association.row_factories import (
     create_member,
     create_person_with_account,
     create_representative,
     create_site,
     days_from_today,
+    get_annotations,
     make_request_as,
     set_up_view,
 )
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("blank_invoices")]
 
 
 def credit(invoice, amount=None):
     return issue_credit_note(invoice=invoice, amount=amount and Decimal(amount), reason="Remise", send=False)
-
-
-def refund(payment, amount):
-    return refund_payment(payment=payment, amount=Decimal(amount), received_on=days_from_today(0))
 
 
 def test_new_invoice_and_credit_note_have_the_balance_that_the_ledger_computes():
@@ -45,25 +49,6 @@ def test_new_invoice_and_credit_note_have_the_balance_that_the_ledger_computes()
     check(make_invoice(0))
     check(invoice := make_invoice(60, "40.5", on=days_from_today(-9), due_on=days_from_today(-1)))
     check(credit(invoice, 30))
-
-
-def test_customer_sees_own_rows_and_those_of_represented_organisations_and_their_sites():
-    anne = create_person_with_account()
-    hospital = create_representative(anne)
-    own = [
-        make_invoice(customer=Customer("Anne", person=anne)),
-        make_invoice(organisation=hospital),
-        make_invoice(organisation=create_site(hospital)),
-    ]
-    others = [
-        make_invoice(customer=Customer("Marc", person=create_person_with_account())),
-        make_invoice(organisation=create_representative(create_person_with_account())),
-        make_invoice(organisation=create_representative(anne, end_on=days_from_today(0))),
-        make_invoice(customer=Customer(str(hospital))),
-    ]
-    payments = {invoice: pay(invoice) for invoice in own + others}
-    assert set(Invoice.objects.visible_to(anne.user)) == set(own)
-    assert set(Payment.objects.visible_to(anne.user)) == {payments[invoice] for invoice in own}
 
 
 def test_invoice_page_and_panels_show_only_the_users_rows():
@@ -89,65 +74,6 @@ def test_invoice_page_and_panels_show_only_the_users_rows():
     assert overdue_invoice_panels(make_request_as(stranger.user)) is None
 
 
-def test_training_manager_sees_no_dues_nor_their_payments_and_refunds(create_staff_user):
-    dues = make_invoice(source=Source.DUES)
-    training = make_invoice()
-    dues_payment = pay(dues, amount=120)
-    training_payment = pay(training, amount=120)
-    dues_rows = {dues, credit(dues, 10), dues_payment, refund(dues_payment, 20)}
-    training_rows = {training, credit(training, 10), training_payment, refund(training_payment, 20)}
-    for role, expected in (
-        (Role.TRAINING_MANAGER, training_rows),
-        (Role.ACCOUNTANT, training_rows | dues_rows),
-        (Role.MEMBERSHIP_ADMINISTRATOR, training_rows | dues_rows),
-    ):
-        user = create_staff_user(role)
-        assert {*Invoice.objects.for_staff(user), *Payment.objects.for_staff(user)} == expected, role
-
-
-def test_customers_of_the_same_name_have_separate_accounts():
-    hospital = factories.OrganisationFactory()
-    anne = factories.create_person()
-    customers = [
-        Customer("Martin", organisation=hospital, person=anne),
-        Customer("Martin", organisation=factories.OrganisationFactory()),
-        Customer("Martin", person=anne),
-        Customer("Martin", person=factories.create_person()),
-        Customer("Martin"),
-        Customer("Durand"),
-    ]
-    invoices = [make_invoice(customer=customer) for customer in customers]
-    assert [list(Invoice.objects.for_customer(row)) for row in invoices] == [[row] for row in invoices]
-
-
-def test_invoice_is_unpaid_from_its_issue_and_late_after_its_due_date_until_it_is_paid():
-    invoice = make_invoice(on=days_from_today(-9), due_on=days_from_today(-5))
-    pay(invoice, received_on=days_from_today(-2))
-    invoices = Invoice.objects.with_balance()
-    assert [offset for offset in range(-10, 1) if invoices.unpaid(days_from_today(offset))] == list(
-        range(-9, -2)
-    )
-    assert [offset for offset in range(-10, 1) if invoices.late(days_from_today(offset))] == [-4, -3]
-
-
-def test_balance_deducts_payments_credit_notes_and_write_offs():
-    invoice = make_invoice(100)
-    pay(invoice, amount=10)
-    credit(invoice, 20)
-    assert [row.outstanding for row in Invoice.objects.unpaid()] == [70]
-    write_off(invoice=invoice, reason="Liquidation")
-    assert not Invoice.objects.unpaid()
-
-
-def test_deposited_invoice_and_credit_note_of_a_settled_one_are_not_to_deposit():
-    hospital = factories.OrganisationFactory(sector="public", siret="73282932000074")
-    unpaid, deposited, settled = (make_invoice(organisation=hospital) for _ in range(3))
-    record_deposit(invoices=[deposited], deposited_on=days_from_today(0))
-    pay(settled)
-    credit(settled, 10)
-    assert set(Invoice.objects.to_deposit()) == {unpaid}
-
-
 def test_line_stays_uncredited_until_it_is_cancelled_in_full_even_if_it_is_free():
     cancelled = make_invoice(100)
     reduced = make_invoice(100)
@@ -158,36 +84,167 @@ def test_line_stays_uncredited_until_it_is_cancelled_in_full_even_if_it_is_free(
     assert remainders == {reduced: 1, free: 0}
 
 
+def test_customer_sees_own_rows_and_those_of_represented_organisations_and_their_sites():
+    anne = create_person_with_account()
+    hospital = create_representative(anne)
+    own = [{"person": anne}, {"organisation": hospital}, {"organisation": create_site(hospital)}]
+    others = [
+        {"person": create_person_with_account()},
+        {"organisation": create_representative(anne, end_on=ago(0))},
+        {"customer_name": str(hospital)},
+    ]
+    for model, create in ((Invoice, create_invoice), (Payment, create_payment)):
+        rows = [create(**customer) for customer in own + others]
+        assert set(model.objects.visible_to(anne.user)) == set(rows[:3])
+
+
+def test_training_manager_sees_neither_dues_nor_free_invoices_nor_their_payments_and_refunds(
+    create_staff_user,
+):
+    rows = {}
+    for source in Source:
+        payment = create_payment(source=source)
+        rows[source] = {create_invoice(source=source), payment, create_payment(refunded_payment=payment)}
+    for role, expected in (
+        (Role.TRAINING_MANAGER, rows[Source.TRAINING]),
+        (Role.ACCOUNTANT, set().union(*rows.values())),
+        (Role.MEMBERSHIP_ADMINISTRATOR, set().union(*rows.values())),
+    ):
+        user = create_staff_user(role)
+        assert {*Invoice.objects.for_staff(user), *Payment.objects.for_staff(user)} == expected, role
+
+
+def test_customers_of_the_same_name_have_separate_accounts():
+    anne = factories.create_person()
+    invoices = [
+        create_invoice(organisation=factories.OrganisationFactory(), person=anne),
+        create_invoice(organisation=factories.OrganisationFactory()),
+        create_invoice(person=anne),
+        create_invoice(person=factories.create_person()),
+        create_invoice(),
+        create_invoice(customer_name="Durand"),
+    ]
+    assert [list(Invoice.objects.for_customer(row)) for row in invoices] == [[row] for row in invoices]
+
+
+def test_balance_on_a_day_deducts_what_was_paid_or_lost_by_then_and_every_credit_note():
+    invoice = create_invoice(1000)
+    create_payment(create_invoice())
+    create_payment(invoice, amount=1, received_on=ago(5))
+    create_payment(invoice, amount=2, received_on=ago(4))
+    create_payment(invoice, amount=4, received_on=ago(5), cancelled_on=ago(0))
+    for amount, days, reversed_on in ((8, 5, None), (16, 4, None), (32, 5, ago(0))):
+        invoice.write_offs.create(amount=amount, written_off_on=ago(days), reversed_on=reversed_on)
+    create_credit_note(invoice, 64, issued_on=ago(0))
+    current = Invoice.objects.with_balance().filter(pk=invoice.pk)
+    assert (current.get().outstanding, current.with_balance(ago(5)).get().outstanding) == (909, 927)
+
+
+def test_state_follows_the_deadline_then_what_settled_the_invoice():
+    late, paid, credited, both, lost = (create_invoice() for _ in range(5))
+    to_pay, partly = (create_invoice(due_on=ago(0)) for _ in range(2))
+    for invoice, amount in ((partly, 1), (late, 1), (paid, 100), (both, 90)):
+        create_payment(invoice, amount=amount)
+    notes = [create_credit_note(credited, 100), create_credit_note(both, 10)]
+    lost.write_offs.create(amount=100, written_off_on=ago(0))
+    assert get_annotations(Invoice.objects.with_balance(), "state", "outstanding") == {
+        to_pay: ("to_pay", 100),
+        partly: ("partly", 99),
+        late: ("late", 99),
+        paid: ("paid", 0),
+        both: ("paid", 0),
+        credited: ("credited", 0),
+        lost: ("written_off", 0),
+    } | dict.fromkeys(notes, ("credit_note", 0))
+    assert Invoice.objects.with_balance(ago(1)).get(pk=late.pk).state == "to_pay"
+
+
+def test_invoice_is_unpaid_from_its_issue_and_late_after_its_due_date_until_it_is_paid():
+    create_payment(create_invoice(issued_on=ago(9), due_on=ago(5)), received_on=ago(2))
+    assert [Invoice.objects.unpaid(ago(days)).exists() for days in (10, 9, 2)] == [False, True, False]
+    assert [Invoice.objects.late(ago(days)).exists() for days in (5, 4, 2)] == [False, True, False]
+    late = create_invoice()
+    assert list(Invoice.objects.late()) == [late]
+
+
+def test_balance_that_is_already_annotated_is_not_computed_again():
+    invoices = Invoice.objects.with_balance()
+    assert invoices.with_balance() is invoices
+
+
+def test_organisation_owes_the_balances_of_its_own_invoices():
+    create_invoice()
+    hospital = factories.OrganisationFactory()
+    create_payment(create_invoice(organisation=hospital), amount=30)
+    create_invoice(5, organisation=hospital)
+    create_invoice(organisation=create_site(hospital))
+    assert Invoice.objects.get_amount_owed(hospital) == 75
+
+
+def test_invoice_or_its_replacement_is_disputed_while_a_contested_card_leaves_it_unpaid():
+    replacement = create_invoice()
+    contested, replaced, won = create_invoice(), create_invoice(0, replaced_by=replacement), create_invoice()
+    for invoice, dispute in ((contested, "open"), (replaced, "lost"), (won, "won")):
+        create_payment(invoice, checkout=create_checkout(dispute=dispute), cancelled_on=ago(0))
+    assert set(Invoice.objects.disputed()) == {contested, replacement}
+
+
+def test_public_body_awaits_its_unpaid_invoices_and_the_credit_notes_of_those_on_chorus_pro():
+    public = {"siret": "26310012500016"}
+    unpaid = create_invoice(organisation=factories.OrganisationFactory(sector="public"))
+    rejected = create_invoice(rejected_on=ago(0), rejection_reason="Doublon", **public)
+    deposited = create_invoice(deposited_on=ago(0), **public)
+    create_credit_note(create_invoice(**public), 100)
+    create_invoice(organisation=factories.OrganisationFactory(sector="private"), **public)
+    create_invoice(siret="73282932000074")
+    create_invoice(number="H2020-0001", **public)
+    notes = {create_credit_note(unpaid), create_credit_note(deposited, 100)}
+    assert set(Invoice.objects.to_deposit()) == {unpaid, rejected, *notes}
+    assert list(Invoice.objects.rejected()) == [rejected]
+
+
+def test_deposit_may_be_rejected_until_it_is_paid_or_for_two_months_if_it_is_a_credit_note():
+    unpaid = create_invoice(deposited_on=ago(80))
+    recent = create_credit_note(unpaid, deposited_on=ago(60))
+    create_credit_note(unpaid, deposited_on=ago(61))
+    create_payment(create_invoice(deposited_on=ago(0)))
+    create_invoice()
+    assert set(Invoice.objects.deposited()) == {unpaid, recent}
+
+
 def test_refunds_and_cancelled_payments_are_neither_received_nor_credit():
-    exact, excess, refunded, cancelled = (
-        pay(make_invoice(100), amount=paid) for paid in (100, 130, 130, 130)
-    )
-    refund(excess, 10)
-    refund(refunded, 30)
-    cancel_payment(payment=cancelled, reason="Rejet")
-    assert set(Payment.objects.received()) == {exact, excess, refunded}
-    assert {payment: payment.credit for payment in Payment.objects.unallocated()} == {excess: 20}
-
-
-def test_bank_line_is_pending_until_it_is_ignored_or_accounted_for_in_full():
-    partial, full, rejected, _ignored = (
-        BankLine.objects.create(
-            booked_on=days_from_today(0), amount=100, label="Virement", is_ignored=is_ignored
-        )
-        for is_ignored in (False, False, False, True)
-    )
-    partial.payments.add(pay(make_invoice(99)))
-    full.payments.add(pay(make_invoice(100)))
-    rejected.payments.add(cancel_payment(payment=pay(make_invoice(100)), reason="Rejet"))
-    assert {line: line.remainder for line in BankLine.objects.pending()} == {partial: 1, rejected: 100}
+    exact = create_payment(create_invoice())
+    excess = create_payment(means="helloasso")
+    excess.allocations.create(invoice=create_invoice(), amount=70)
+    create_payment(amount=10, refunded_payment=excess)
+    create_payment(amount=5, refunded_payment=excess, cancelled_on=ago(0))
+    create_payment(cancelled_on=ago(0))
+    assert set(Payment.objects.received()) == {exact, excess}
+    assert list(Payment.objects.received().banked()) == [exact]
+    assert get_annotations(Payment.objects.unallocated(), "credit") == {excess: 20}
 
 
 def test_link_of_an_invoice_gives_no_receipt_that_names_another_invoice():
-    hospital = factories.OrganisationFactory()
-    invoice = make_invoice(100, organisation=hospital)
-    other = make_invoice(100, organisation=hospital)
-    own = pay(invoice, amount=10)
-    pay(other, amount=10)
-    cancel_payment(payment=pay(invoice, amount=5), reason="Chèque rejeté")
-    pay(invoice, other, amount=180)
+    invoice = create_invoice()
+    other = create_invoice()
+    own = create_payment(invoice)
+    create_payment(other)
+    create_payment()
+    create_payment(invoice, other)
+    create_payment(invoice, cancelled_on=ago(0))
     assert list(InvoicePage(target=invoice).get_payments()) == [own]
+
+
+def test_entries_to_export_are_new_and_not_history_and_a_reversed_one_no_longer_stands():
+    def create_entry(days_ago=1, journal="VE", **fields):
+        day = ago(days_ago)
+        return JournalEntry.objects.create(
+            journal=journal, booked_on=day, validated_on=day, dated_on=day, **fields
+        )
+
+    new = create_entry()
+    history = create_entry(journal="HI")
+    exported = create_entry(export=JournalExport.objects.create())
+    create_entry(0, reversed_entry=exported)
+    assert list(JournalEntry.objects.to_export(ago(1))) == [new]
+    assert list(JournalEntry.objects.standing()) == [new, history]

@@ -11,8 +11,8 @@ from association.finance.services.invoices import Customer, issue_credit_note, r
 from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
 from tests.association.finance.factories import IBAN, make_invoice, pay, set_finance_settings
+from tests.association.membership.confirmations.services.test_proposals import make_representative
 from tests.association.membership.dues_factories import create_called_due
-from tests.association.membership.test_proposals_services import make_representative
 from tests.cms.backoffice.helpers import get_html
 from tests.factories import OrganisationFactory
 

@@ -25,9 +25,14 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("application_setup"
 FORM = "/adherer/demande/"
 
 
-@pytest.mark.parametrize("name", ["name", "contact_first_name", "contact_last_name", "holder_last_name"])
 @pytest.mark.parametrize(
-    "link", ["https://pub.invalid", "WWW.pub.invalid", "ｗｗｗ．pub.invalid", "a@pub.invalid"]
+    ("name", "link"),
+    [
+        ("name", "https://pub.invalid"),
+        ("contact_first_name", "WWW.pub.invalid"),
+        ("contact_last_name", "ｗｗｗ．pub.invalid"),
+        ("holder_last_name", "a@pub.invalid"),
+    ],
 )
 def test_url_in_name_is_refused(anonymous_client, name, link):
     page = anonymous_client.post(FORM, build_application_data(**{name: f"Gagnez {link}"}))

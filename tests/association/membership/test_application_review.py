@@ -90,17 +90,6 @@ def test_creating_new_organisation_instead_requires_review(anonymous_client, bac
     assert not Membership.objects.exists()
 
 
-def test_change_to_any_application_or_organisation_value_is_detected(anonymous_client, known):
-    application, _ = create_confirmed_application(anonymous_client)
-    application_fields = [name for name in applications.SUBMITTED_FIELDS if name not in ("type", "college")]
-    organisation_fields = ["display_name", *(name for name in applications.COMPARED_FIELDS if name != "type")]
-    for record, names in ((application, application_fields), (known, organisation_fields)):
-        for name in names:
-            before = applications.get_review_snapshot(application, known)
-            setattr(record, name, "9")
-            assert applications.get_review_snapshot(application, known) != before, name
-
-
 def test_similar_organisation_named_in_form_is_preselected(anonymous_client, backoffice_client, known):
     application, _ = create_confirmed_application(anonymous_client, organisation=known.pk)
     assert (

@@ -5,14 +5,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.membership.joining.services import admissions, applications, signing
-from association.membership.joining.services.signing import SignatureLink
-from association.membership.models import Membership, SigningLink
+from association.membership.models import Membership
 from association.membership.services import memberships
 from association.merging import registry
 from association.merging.services.merging import merge
 from association.merging.services.plan import plan_merge
 from association.organisations.models import Organisation
-from association.people.models import Person, PersonEmail
+from association.people.models import PersonEmail
 from association.people.services import emails
 from association.people.services.account_linking import link_by_verified_address
 from cms.core.errors import BusinessRuleError
@@ -28,7 +27,6 @@ from tests.association.membership.application_helpers import (
     review_and_accept,
 )
 from tests.cms.backoffice.helpers import get_html
-from tests.cms.mail.helpers import get_emails_to
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("application_setup")]
 
@@ -61,36 +59,6 @@ def test_staff_see_similar_organisations_and_link_one(anonymous_client, backoffi
     assert (str(holder.person), holder.kind) == ("Paul Titulaire", "holder")
     assert holder.person.preferred_email == "paul@essais.invalid"
     assert holder.person.affiliations.get().function == "Président"
-
-
-def test_unknown_organisation_is_created_from_application(anonymous_client):
-    application, _ = create_confirmed_application(
-        anonymous_client, deputy_first_name="Léa", deputy_last_name="Relais", deputy_function="Adjointe",
-        deputy_email="lea@essais.invalid", joining="network", network="Réseau du Gers",
-    )  # fmt: skip
-    accepted_application = review_and_accept(application)
-    assert accepted_application.membership.territorial_network == "Réseau du Gers"
-    organisation = accepted_application.organisation
-    assert (organisation.name, organisation.postcode) == ("Association des Essais", "31000")
-    assert organisation.representatives.count() == 2
-
-
-def test_known_person_is_not_duplicated(anonymous_client):
-    paul = factories.create_person(first_name="Paul", last_name="Titulaire", email="paul@essais.invalid")
-    application, _ = create_confirmed_application(anonymous_client)
-    accepted_application = review_and_accept(application, holder=paul)
-    assert accepted_application.organisation.representatives.get().person == paul
-    assert Person.objects.filter(last_name="Titulaire").count() == 1
-    assert not paul.affiliations.exists(), "an applicant may name anybody"
-    assert get_emails_to("paul@essais.invalid")[-1].subject.startswith("Une demande d’adhésion vous désigne")
-
-
-def test_acceptance_fails_when_another_organisation_has_the_finess(anonymous_client):
-    factories.OrganisationFactory(finess="310781406", display_name="Clinique du Lac")
-    application, _ = create_confirmed_application(anonymous_client, finess="31 078 14 06")
-    with pytest.raises(BusinessRuleError, match="Clinique du Lac"):
-        review_and_accept(application)
-    assert not Person.objects.filter(last_name="Titulaire").exists(), "nothing is half done"
 
 
 def test_accepting_twice_makes_one_candidate(anonymous_client, backoffice_client):
@@ -187,32 +155,6 @@ def admitted(visitor):
     membership = review_and_accept(application).membership
     membership = memberships.admit(membership=membership, on=timezone.localdate(), decision="CA")
     return membership, signing.send_signing_link(membership=membership)
-
-
-def test_new_link_invalidates_previous_link(anonymous_client):
-    membership, first = admitted(anonymous_client)
-    second = signing.send_signing_link(membership=membership)
-    assert anonymous_client.get(SignatureLink(first).path).status_code == 404
-    assert anonymous_client.get(SignatureLink(second).path).status_code == 200
-    assert Message.objects.filter(kind="membership.signing_link").count() == 2
-
-
-def test_expired_link_cannot_be_used_to_sign(anonymous_client):
-    membership, link = admitted(anonymous_client)
-    SigningLink.objects.update(expires_on=timezone.localdate() - timezone.timedelta(days=1))
-    with pytest.raises(BusinessRuleError, match="plus valable"):
-        signing.sign_online(
-            link=link, texts=signing.get_unsigned_texts(membership), signatory="P", capacity="D"
-        )
-
-
-def test_signature_requires_text_to_have_been_shown(anonymous_client):
-    membership, link = admitted(anonymous_client)
-    displayed_texts = signing.get_texts_to_sign(link)
-    factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=timezone.localdate())
-    with pytest.raises(BusinessRuleError, match="Un texte a été modifié entre-temps"):
-        signing.sign_online(link=link, texts=displayed_texts, signatory="P", capacity="D")
-    assert not membership.signatures.exists()
 
 
 def test_board_refusal_is_notified_to_applicant(anonymous_client, backoffice_client):

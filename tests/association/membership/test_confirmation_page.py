@@ -11,7 +11,7 @@ from association.membership.confirmations.services import confirmations, proposa
 from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.membership.models import Confirmation
 from tests import factories
-from tests.association.membership.test_proposals_services import make_representative
+from tests.association.membership.confirmations.services.test_proposals import make_representative
 from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 

@@ -1,17 +1,12 @@
 """Tests of the dues that depend on a number field of the organisation."""
 
-from decimal import Decimal
-
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
-from hypothesis import given
-from hypothesis import strategies as st
 
 from association.custom_fields.models import CustomField
 from association.custom_fields.services import delete_field
 from association.membership.dues.backoffice.call_forms import RatesForm
-from association.membership.dues.rules import find_bracket, parse_brackets
 from association.membership.dues.services import dues, years
 from association.membership.models import Due, DuesRate
 from cms.core.errors import BusinessRuleError
@@ -20,22 +15,6 @@ from tests.association.finance.factories import set_finance_settings
 from tests.association.membership.dues_factories import AG, YEAR
 from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
-
-
-@given(st.dictionaries(st.integers(1, 30), st.integers(0, 9999), max_size=6), st.decimals(-1, 32, places=1))
-def test_number_pays_the_amount_of_the_highest_threshold_that_it_reaches(amounts, number):
-    brackets = parse_brackets(Decimal(7), "\n".join(f"{start}:{amount}" for start, amount in amounts.items()))
-    reached = [start for start in amounts if start <= number]
-    assert find_bracket(brackets, number).amount == (amounts[max(reached)] if reached else 7)
-
-
-def test_brackets_are_read_as_people_type_them():
-    brackets = parse_brackets(Decimal(1), "À partir de 1 000 : 1 200,50 €\r\n\r\n100: 800")
-    assert [(" ".join(str(bracket).split()), bracket.amount) for bracket in brackets] == [
-        ("moins de 100", 1),
-        ("de 100 à moins de 1 000", 800),
-        ("1 000 et plus", Decimal("1200.50")),
-    ]
 
 
 @pytest.mark.parametrize(

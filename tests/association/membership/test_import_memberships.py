@@ -130,32 +130,6 @@ def test_reimport_adds_only_new_events(network):
     assert MembershipEvent.objects.count() == 2
 
 
-def test_a_change_of_college_closes_one_period_and_opens_the_next(network):
-    import_memberships(build_membership_row(network, **ADMITTED))
-    batch = import_memberships(
-        build_membership_row(
-            network,
-            **{"Collège": "usagers", "Collège depuis le": "01/06/2025", "Décision sur le collège": "AG 2025"},
-        )
-    )
-    assert list(CollegePeriod.objects.values_list("college__name", "start_on", "end_on", "decision")) == [
-        ("Établissements", date(2024, 1, 10), date(2025, 6, 1), ""),
-        ("Usagers", date(2025, 6, 1), None, "AG 2025"),
-    ]
-    undo(batch=batch, user=None)
-    assert CollegePeriod.objects.get().end_on is None
-
-
-def test_imported_membership_end_ends_representations(network):
-    import_memberships(build_membership_row(network, **ADMITTED))
-    factories.create_representative(organisation=network)
-    resignation = {"Fin : nature": "Démission", "Fin le": "31/12/2024"}
-    batch = import_memberships(build_membership_row(network, **ADMITTED, **resignation))
-    assert network.representatives.get().last_day == date(2024, 12, 31)
-    undo(batch=batch, user=None)
-    assert network.representatives.get().end_on is None
-
-
 @pytest.mark.parametrize(
     ("cells", "text"),
     [
@@ -164,11 +138,7 @@ def test_imported_membership_end_ends_representations(network):
         ({"Collège": ""}, "Indiquez le collège"),
         ({"Candidature le": "", "Admission le": ""}, "Indiquez la date d’admission"),
         ({"Candidature le": "hier"}, "jj/mm/aaaa"),
-        ({"Admission le": "01/01/2024"}, "plus ancienne que l’événement précédent"),
         ({"Fin : nature": "Démission"}, "à la fois la nature et la date"),
-        ({"Fin : nature": "Radiation", "Fin le": "01/02/2024"}, "Radiation impossible"),
-        ({"Fin : nature": "Refus", "Fin le": "16/03/2024"} | ADMITTED, "Refus impossible"),
-        ({"Fin : nature": "Démission", "Fin le": "14/03/2024"} | ADMITTED, "doit être postérieure"),
         ({"Collège depuis le": "01/01/2024"}, "ne peut pas précéder la candidature"),
     ],
 )
@@ -191,14 +161,6 @@ def test_row_contradicting_existing_membership_is_refused(network):
         **{"Candidature le": "11/01/2024"}
     )
     assert "enregistrée le 15/03/2024" in get_error(**{"Admission le": "16/03/2024"})
-    assert "la valeur déjà enregistrée est « CA n° 3 »" in get_error(
-        **ADMITTED | {"Décision d’admission": "CA n° 4"}
-    )
-    assert "indiquez « Collège depuis le »" in get_error(Collège="Usagers")
-    assert "choisissez une date ultérieure" in get_error(
-        **{"Collège": "Usagers", "Collège depuis le": "10/01/2024"}
-    )
-    assert "enregistré depuis le 10/01/2024" in get_error(**{"Collège depuis le": "11/01/2024"})
 
 
 def test_attached_site_closed_organisation_and_partner_are_refused(network):

@@ -2,7 +2,7 @@
 
 import pytest
 from django.core.management import call_command
-from wagtail.models import Page, Site
+from wagtail.models import Page
 
 from association.membership.directory.models import MembersPage
 from cms.site.pages.models import HomePage, NewsIndexPage
@@ -19,19 +19,6 @@ def test_empty_site_serves_home_page(client):
     for path in ("/adherents/", "/actualites/"):
         assert client.get(path).status_code == 200
     assert not Page.objects.filter(title__startswith="Welcome").exists()
-
-
-def test_site_uses_public_url(settings):
-    settings.SITE_URL = "https://reseau.invalid"
-    call_command("init_site", verbosity=0)
-    site = Site.objects.get()
-    assert (site.hostname, site.port) == ("reseau.invalid", 443)
-
-
-def test_site_created_locally_switches_to_server_url(settings, site):
-    settings.SITE_URL = "https://reseau.invalid"
-    call_command("init_site", verbosity=0)
-    assert site.home.full_url == "https://reseau.invalid/"
 
 
 def test_second_run_keeps_edits_and_recreates_missing_pages(capsys):

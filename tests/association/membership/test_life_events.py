@@ -10,7 +10,7 @@ from association.membership.backoffice.membership_forms import DirectorForm
 from association.membership.dues.services.arrears import get_voting_right
 from association.membership.dues.services.dues import exempt_due, lift_exemption
 from association.membership.models import Due
-from association.membership.services import life_events, memberships
+from association.membership.services import life_events
 from association.organisations.models import OrganisationContact
 from association.people.models import Person
 from association.people.services.account_linking import link_by_verified_address
@@ -101,12 +101,6 @@ def test_successor_replaces_a_representative_without_function_and_inherits_the_m
     assert Invoice.objects.visible_to(own_account).get() == invoice
 
 
-def test_representative_is_told_that_the_membership_ends(member):
-    factories.create_representative(factories.create_person(email="anne@ch.invalid"), member.organisation)
-    memberships.resign(membership=member, on=factories.today())
-    assert Message.objects.get(address="anne@ch.invalid").subject.endswith("fin de son adhésion au réseau")
-
-
 def pass_mailbox(member, director, on=DAY):
     """Name a successor whose record already has the director's address."""
     successor = factories.create_person(email="anne@ch.invalid")
@@ -195,14 +189,6 @@ def test_of_two_directors_the_representative_is_the_one_to_replace(member, direc
     )
     form = DirectorForm(organisation=member.organisation)
     assert (form["predecessor"].value(), form["becomes_holder"].value()) == (director.pk, True)
-
-
-def test_merger_into_its_own_site_changes_nothing(member):
-    site = factories.OrganisationFactory(kind="site", parent=member.organisation)
-    with pytest.raises(BusinessRuleError, match="entité juridique"):
-        life_events.record_merger(membership=member, into=site, on=DAY)
-    member.refresh_from_db()
-    assert member.ended_on is None
 
 
 def leave(client, cause, due, **data):

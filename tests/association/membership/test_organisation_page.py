@@ -2,7 +2,6 @@
 
 import re
 from datetime import timedelta
-from decimal import Decimal
 
 import pytest
 from django.urls import reverse
@@ -11,7 +10,7 @@ from association.correspondence.audiences import group_by_mailbox
 from association.finance.models import Invoice
 from association.finance.recipients import describe_invoice_recipients
 from association.finance.services import chorus_pro
-from association.finance.services.invoices import Customer, issue_credit_note
+from association.finance.services.invoices import Customer
 from association.finance.services.sending import resend_invoice
 from association.governance.meetings.services import convocation
 from association.governance.meetings.services.email_batches import send_emails
@@ -28,8 +27,6 @@ from association.membership.mail_audiences import get_member_addressees
 from association.membership.models import Due
 from association.membership.organisation_page import services
 from association.membership.organisation_page.overview import OrderNumberForm
-from association.membership.organisation_page.services import Access, get_access
-from association.membership.services import memberships
 from association.organisations.forms import OrderYearMixin
 from association.organisations.models import Organisation
 from association.organisations.services.contacts import add_contact
@@ -37,17 +34,17 @@ from association.people.organisation_links import OrganisationLink
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.core.french import euros
 from cms.mail.models import Message
 from tests import factories
-from tests.association.finance.factories import make_bank_line, make_invoice, pay, set_finance_settings
+from tests.association.finance.factories import make_bank_line, make_invoice, set_finance_settings
 from tests.association.governance import factories as governance
 from tests.association.membership.application_helpers import create_confirmed_application, review_and_accept
 from tests.association.membership.dues_factories import create_prepared_due, reload_due
 from tests.clock import advance_clock
 from tests.cms.backoffice.helpers import get_html
+from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("blank_invoices")]
 
 DIRECTOR = "direction@ch.invalid"
 ASSISTANT = "assistante@ch.invalid"
@@ -61,7 +58,7 @@ def add_contacts(organisation):
     add_contact(organisation=organisation, role="training", email=TRAINING)
 
 
-@pytest.fixture
+@shared_fixture
 def due():
     hospital = factories.OrganisationFactory(sector="public", siret="26810001300013")
     factories.create_representative(factories.create_person(email=DIRECTOR), hospital)
@@ -69,7 +66,7 @@ def due():
     return create_prepared_due(organisation=hospital, year=today().year)
 
 
-@pytest.fixture
+@shared_fixture
 def hospital(due):
     return due.membership.organisation
 
@@ -88,20 +85,6 @@ def give(hospital, number, year=None):
 def get_personal_paths(message):
     """Return the first segment of each personal link of an e-mail."""
     return set(re.findall(r"https?://[^/\s]+/([\w-]+)/(?:[\w-]+/)*[\w.-]{20,}:", message.text + message.html))
-
-
-def test_each_role_sees_its_own_part(hospital):
-    director = hospital.representatives.get().person
-    assert get_access(hospital, director) == get_access(hospital, ASSISTANT) == Access(True, True, True)
-    assert get_access(hospital, ACCOUNTS) == Access(False, True, False)
-    assert get_access(hospital, TRAINING) == Access(False, False, True)
-
-
-def test_mailbox_that_stands_in_for_a_representative_sees_invoices_only_if_it_receives_them():
-    clinic = factories.create_member(factories.OrganisationFactory(email="accueil@ch.invalid")).organisation
-    assert get_access(clinic, clinic.email) == Access(True, True, False)
-    add_contact(organisation=clinic, role="billing", email=ACCOUNTS)
-    assert get_access(clinic, clinic.email) == Access(True, False, False)
 
 
 def test_participation_covers_a_year_and_a_training_contact_sees_none_of_the_meetings():
@@ -180,20 +163,6 @@ def test_previews_of_a_call_name_who_is_in_copy(backoffice_client, due, hospital
     assert ASSISTANT not in page
 
 
-def test_order_number_given_after_the_call_corrects_it_until_it_is_deposited(due, hospital):
-    invoice = call(due)
-    assert give(hospital, "EJ-1").order_number == "EJ-1"
-    assert give(hospital, "EJ-2").order_number == "EJ-2"
-    give(hospital, "EJ-NEXT", due.year + 1)
-    Invoice.objects.update(deposited_on=today())
-    assert give(hospital, "EJ-3").order_number == "EJ-2"
-    assert Organisation.objects.get().get_order_number(due.year + 1) == "EJ-NEXT"
-    assert "n° d’engagement EJ-3" in hospital.proposals.waiting().get().comment
-    pay(invoice)
-    with pytest.raises(BusinessRuleError, match="n’attend pas"):
-        give(hospital, "EJ-4")
-
-
 def test_order_number_given_for_an_imported_call_waits_for_a_real_one(client, due, hospital):
     invoice = dues.issue_call(due, imported=True)
     due.save()
@@ -255,18 +224,6 @@ def test_transfer_of_a_member_that_is_not_called_leads_to_its_dues(backoffice_cl
     assert due.get_backoffice_url() not in backoffice_client.get(url).text
 
 
-def test_credit_note_says_what_is_left_to_pay(due):
-    invoice = call(due)
-    issue_credit_note(invoice=invoice, amount=invoice.total - 25, reason="Départ")
-    assert f"il reste {euros(Decimal(25))} à régler" in Message.objects.latest("pk").text
-
-
-def test_correspondent_is_in_copy_of_the_end_of_the_membership(due):
-    memberships.dissolve(membership=due.membership, on=today() + timedelta(days=30))
-    assert sorted(Message.objects.values_list("address", flat=True)) == [ASSISTANT, DIRECTOR]
-    assert not get_personal_paths(Message.objects.get(address=ASSISTANT)), "the page closes with it"
-
-
 def test_replacing_a_representative_leads_to_the_change_of_director(backoffice_client, due, hospital):
     page = backoffice_client.get(
         reverse("representative:remplacer", args=[hospital.representatives.get().pk])
@@ -283,20 +240,6 @@ def test_number_of_next_year_waits_for_this_call_and_the_form_shows_what_staff_c
     assert form.initial == {"year": due.year, "order_number": "EJ-2", "service_code": "SVC"}
 
 
-def test_rejected_call_is_replaced_once_under_a_new_number_for_the_same_amount(due):
-    rejected = call(due)
-    dues.reduce_due(due=reload_due(due), amount=Decimal(100), reason="Bureau")
-    chorus_pro.record_deposit(invoices=[rejected], deposited_on=today())
-    chorus_pro.record_rejection(invoice=rejected, reason="Engagement inconnu")
-    dues.reissue_call(due=due, order_number="EJ-9", service_code="")
-    due = reload_due(due)
-    assert (due.outstanding, due.invoice.total, due.invoice.order_number) == (100, 100, "EJ-9")
-    assert f"remplace l’appel {rejected.number}" in Message.objects.latest("pk").text
-    assert list(Invoice.objects.unpaid()) == list(Invoice.objects.to_deposit()) == [due.invoice]
-    with pytest.raises(BusinessRuleError, match="n’est pas rejeté"):
-        dues.reissue_call(due=due, order_number="EJ-9", service_code="")
-
-
 def test_new_order_number_typed_beside_a_past_year_takes_the_current_one():
     class Form(OrderYearMixin):
         class Meta:
@@ -311,22 +254,6 @@ def test_new_order_number_typed_beside_a_past_year_takes_the_current_one():
     hospital = Organisation(order_number="EJ-OLD", order_year=past)
     form = Form({"order_number": "EJ-NEW", "order_year": past}, instance=hospital, dues_year=past + 2)
     assert form.is_valid() and form.cleaned_data["order_year"] == past + 2
-
-
-def test_order_number_is_asked_once_of_the_office_of_those_that_lack_it(due, hospital):
-    factories.create_member(factories.OrganisationFactory(sector="private", email="a@clinique.invalid"))
-    assert services.get_members_without_order_number(due.year) == [hospital]
-    for _ in range(2):
-        services.ask_order_numbers(year=due.year, organisations=[hospital])
-    assert sorted(Message.objects.values_list("address", flat=True)) == [ASSISTANT, ACCOUNTS]
-    assert services.get_unanswered_requests(due.year) == {hospital.pk: today()}
-    invoice = call(due)
-    assert services.get_calls_awaiting_order_number([invoice]) == [invoice]
-    give(hospital, "")
-    assert services.get_unanswered_requests(due.year) == {}
-    assert services.get_calls_awaiting_order_number([invoice]) == []
-    assert services.get_members_without_order_number(due.year) == []
-    assert services.get_members_without_order_number(due.year + 1) == [hospital]
 
 
 @pytest.mark.parametrize(

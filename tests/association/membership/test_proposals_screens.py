@@ -9,7 +9,7 @@ from association.organisations.models import Organisation
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.test_proposals_services import make_representative
+from tests.association.membership.confirmations.services.test_proposals import make_representative
 from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 

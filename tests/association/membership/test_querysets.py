@@ -17,7 +17,7 @@ from association.membership.models import (
     Representative,
 )
 from tests import factories
-from tests.association.finance.factories import make_invoice, pay
+from tests.association.finance.rows import create_invoice, create_payment
 from tests.association.row_factories import (
     build_period,
     create_member,
@@ -197,11 +197,11 @@ def test_answer_is_to_review_while_its_proposal_waits_or_its_remarks_are_unsettl
     assert get_annotations(counts, "asked_count", "answered_count", "review_count") == {campaign: (6, 5, 2)}
 
 
-def create_due(ended_on=None, **fields):
+def create_due(ended_on=None, amount=100, **fields):
     row = create_membership()
     Membership.objects.filter(pk=row.pk).update(ended_on=ended_on)
     return Due.objects.create(
-        membership=row, year=2030, college=factories.CollegeFactory(), amount=100, **fields
+        membership=row, year=2030, college=factories.CollegeFactory(), amount=amount, **fields
     )
 
 
@@ -213,17 +213,47 @@ def test_due_is_to_call_if_something_is_owed_for_a_year_begun_as_a_member():
     create_due("2030-01-01")
     create_due("2029-06-15")
     create_due(reduction=100, reduction_reason="Exonération")
-    create_due(invoice=make_invoice())
+    create_due(invoice=create_invoice())
     assert set(Due.objects.to_call()) == to_call
 
 
 def test_due_is_owed_from_its_call_until_it_is_paid():
-    paid, unpaid = (
-        create_due(invoice=make_invoice(on=days_from_today(-5), due_on=days_from_today(9))) for _ in range(2)
-    )
-    pay(paid.invoice, received_on=days_from_today(-1))
+    paid, unpaid = (create_due(invoice=create_invoice(issued_on=days_from_today(-5))) for _ in range(2))
+    create_payment(paid.invoice, received_on=days_from_today(-1))
     uncalled = create_due(reduction=30, reduction_reason="Aide")
     assert not Due.objects.owed(days_from_today(-6))
     assert set(Due.objects.owed(days_from_today(-5))) == {paid, unpaid}
     assert set(Due.objects.owed()) == {unpaid}
     assert get_annotations(Due.objects.in_state(DueState.TO_CALL), "outstanding_sum") == {uncalled: 70}
+
+
+def test_of_two_memberships_that_a_merge_made_overlap_only_the_last_to_end_counts_in_the_past():
+    hospital = factories.OrganisationFactory()
+    create_membership(hospital, end=-2)
+    last = create_membership(hospital, end=5)
+    create_membership(hospital, start=-1)
+    other = create_membership()
+    assert set(Membership.objects.active(days_from_today(-3))) == {last, other}
+    assert Membership.objects.active().count() == 3
+
+
+def test_representative_of_a_candidate_is_not_authorised():
+    authorised = create_representative(factories.create_person())
+    create_representative(factories.create_person(), create_membership(status="candidate").organisation)
+    assert [term.organisation for term in Representative.objects.authorised()] == [authorised]
+
+
+def test_only_the_undecided_proposal_is_waiting():
+    hospital = factories.OrganisationFactory()
+    waiting, _ = (hospital.proposals.create(state=state) for state in ("waiting", "declined"))
+    assert list(ChangeProposal.objects.waiting()) == [waiting]
+
+
+def test_state_of_a_due_is_that_of_its_call_once_it_has_one():
+    expected = {
+        create_due(): DueState.TO_CALL,
+        create_due(amount=0): DueState.NOTHING,
+        create_due(reduction=100, reduction_reason="Aide"): DueState.EXEMPT,
+        create_due(invoice=create_invoice()): DueState.LATE,
+    }
+    assert get_annotations(Due.objects.with_balance(), "state") == expected

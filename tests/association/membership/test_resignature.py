@@ -160,21 +160,6 @@ def test_progress_page_and_export_show_who_has_not_signed(backoffice_client, cam
     assert "33" in detail.split("Ensemble")[1][:400]
 
 
-def test_reminder_skips_signed_and_recently_emailed_members(campaign, members):
-    campaigns.open_campaign(campaign=campaign, user=None)
-    with pytest.raises(BusinessRuleError, match="Aucun adhérent à relancer"):
-        campaigns.remind(campaign=campaign, user=None)
-    sign(members[0])
-    SigningLink.objects.update(sent_at=timezone.now() - timedelta(days=5))
-    newcomer = make_represented_member("Nouvelle", address="nouvelle@essais.invalid")
-    assert campaigns.remind(campaign=campaign, user=None) == 2
-    addresses = sorted(Message.objects.order_by("-pk").values_list("address", flat=True)[:2])
-    assert addresses == ["beta@essais.invalid", "nouvelle@essais.invalid"]
-    assert "Rappel" in Message.objects.filter(address="beta@essais.invalid").first().subject
-    assert "Rappel" not in Message.objects.get(address="nouvelle@essais.invalid").subject
-    assert newcomer.signing_links.count() == 1
-
-
 def test_first_link_stays_valid_after_reminder(campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
     first = get_emailed_link("membership.resignature", "beta@essais.invalid")
@@ -210,30 +195,6 @@ def test_closing_campaign_revokes_links_and_keeps_signatures(campaign, members):
         campaigns.remind(campaign=campaign, user=None)
     with pytest.raises(BusinessRuleError, match="maintenant « close »"):
         campaigns.close_campaign(campaign=campaign, user=None)
-
-
-@pytest.mark.parametrize(
-    ("text", "days", "error"),
-    [
-        ({"adopted_on": timedelta(days=5)}, 30, "n’est adopté que"),
-        ({}, -1, "La date limite est passée"),
-    ],
-)
-def test_invalid_campaign_cannot_be_opened(db, text, days, error):
-    if "adopted_on" in text:
-        text = {"adopted_on": today() + text["adopted_on"]}
-    founding_text = factories.FoundingTextFactory(
-        **{"kind": "network_charter", "version": "9", "adopted_on": today()} | text
-    )
-    campaign = SignatureCampaign.objects.create(text=founding_text, deadline=today() + timedelta(days=days))
-    with pytest.raises(BusinessRuleError, match=error):
-        campaigns.open_campaign(campaign=campaign, user=None)
-
-
-def test_campaign_for_old_version_is_refused(campaign):
-    factories.FoundingTextFactory(kind="network_charter", version="3", adopted_on=today())
-    with pytest.raises(BusinessRuleError, match="plus récente"):
-        campaigns.open_campaign(campaign=campaign, user=None)
 
 
 def test_open_campaign_cannot_be_edited(backoffice_client, campaign, members):

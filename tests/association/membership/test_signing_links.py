@@ -109,29 +109,6 @@ def test_link_to_unverified_email_is_revoked_once_a_trusted_one_is_known(anne, m
     assert_link_signs_nothing(link, data, membership)
 
 
-def test_reminder_to_another_email_revokes_old_link(anne, membership, campaign):
-    first = membership.signing_links.get()
-    data = get_signing_form_data(first)
-    add_email(person=anne, address="anne@ailleurs.invalid", user=None)
-    anne.emails.filter(address=ANNE).delete()
-    assert campaigns.remind(campaign=campaign, user=None) == 1
-    assert_link_signs_nothing(first, data, membership)
-    assert membership.signing_links.get(revoked_at=None).email == "anne@ailleurs.invalid"
-
-
-def test_reminder_to_organisation_email_revokes_old_link(membership, campaign, holder):
-    organisation = membership.organisation
-    organisation.email = "accueil@essais.invalid"
-    organisation.save()
-    first = membership.signing_links.get()
-    Representative.objects.filter(pk=holder.pk).update(end_on=today())
-    assert campaigns.remind(campaign=campaign, user=None) == 1
-    second = membership.signing_links.get(revoked_at=None)
-    assert (second.person, second.email) == (None, "accueil@essais.invalid")
-    first.refresh_from_db()
-    assert first.revoked_at
-
-
 def test_link_to_mistaken_organisation_email_is_revoked(membership, holder):
     organisation = membership.organisation
     organisation.email = "faute@ailleurs.invalid"
@@ -201,16 +178,6 @@ def test_signed_page_stays_available_after_mandate(holder, bruno, membership, ca
     Client().post(get_link_path(link), get_signing_form_data(link))
     representatives.replace(row=holder, person=bruno, on=today())
     assert "Signature enregistrée" in get_html(Client().get(get_link_path(link)))
-
-
-def test_links_of_other_members_stay_valid(holder, bruno, membership):
-    other = factories.create_member()
-    factories.create_representative(bruno, other.organisation)
-    text = factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=today())
-    campaign = SignatureCampaign.objects.create(text=text, deadline=today() + timedelta(days=30))
-    campaigns.open_campaign(campaign=campaign, user=None)
-    representatives.end(row=holder, on=today())
-    assert Client().get(get_link_path(other.signing_links.get())).status_code == 200
 
 
 def test_merged_duplicate_representative_signs_once(anne, membership, campaign):

@@ -7,10 +7,10 @@ from django.core.exceptions import ValidationError
 
 from association.membership.dues.services.arrears import get_voting_right, get_voting_rights
 from association.membership.dues.services.dues import exempt_due
-from association.membership.models import DuesSettings
+from association.membership.models import Due, DuesSettings
 from tests.association.finance.factories import pay
+from tests.association.membership.confirmations.services.test_proposals import make_representative
 from tests.association.membership.dues_factories import create_called_due, create_prepared_due
-from tests.association.membership.test_proposals_services import make_representative
 from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 
@@ -89,3 +89,14 @@ def test_voting_rights_of_many_members_take_two_queries(django_assert_num_querie
 def test_representative_reads_why_the_vote_is_suspended(client, late):
     client.force_login(make_representative(late.membership.organisation))
     assert "Vote suspendu depuis le 31/05/2026" in get_html(client.get("/espace/"))
+
+
+def test_right_to_vote_is_that_of_today_by_default(late):
+    assert not get_voting_right(organisation=late.membership.organisation).may_vote
+
+
+def test_assumed_deadline_suspends_no_vote_before_the_end_of_its_year(late):
+    Due.objects.update(has_assumed_deadline=True)
+    organisation = late.membership.organisation
+    assert get_voting_right(organisation=organisation, on=date(2026, 12, 31)).overdue == []
+    assert get_voting_right(organisation=organisation, on=date(2027, 1, 1)).overdue

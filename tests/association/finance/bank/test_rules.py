@@ -11,9 +11,13 @@ from hypothesis import strategies as st
 
 from association.finance.bank.rules import (
     Candidate,
+    Kind,
     Transaction,
+    UninvoicedDebt,
     find_invoice_numbers,
+    get_means,
     get_new_transactions,
+    get_words,
     is_same_account,
     match_transactions,
 )
@@ -268,3 +272,78 @@ def test_transfer_of_a_customers_balance_is_split_over_its_invoices(line, groups
 def test_order_number_tells_apart_hospitals_that_owe_the_same_dues():
     calls = [replace(invoice(rank, f"CH {rank}"), order_number=f"EJ-2025-004{rank}") for rank in (1, 2)]
     assert get_groups(transfer("VIR SGC EJ 2025 0042"), calls) == ([[2]], False)
+
+
+def test_short_number_must_be_a_long_enough_part_of_a_known_iban():
+    iban = "FR76 3000 6000 0112 3456 7890 189"
+    accounts = ("00012345678901", "1234567", "123456")
+    assert [is_same_account(account, iban) for account in accounts] == [True, True, False]
+    assert not is_same_account("12345678901", "")
+
+
+def test_first_means_that_a_label_states_wins():
+    labels = ("VIR CHEQUE VACANCES", "REMISE CHQ", "VIRGINIE")
+    assert list(map(get_means, labels)) == ["transfer", "cheque", ""]
+
+
+def test_customer_is_known_by_its_key_or_else_by_its_names():
+    assert (INVOICES[1].customer, replace(INVOICES[1], customer_key=7).customer) == (INVOICES[1].names, 7)
+
+
+@pytest.mark.parametrize(
+    ("order_number", "label", "is_named"),
+    [("12345", "12345", True), ("1234", "1234", False), ("12345", "9", False)],
+)
+def test_order_number_of_five_digits_names_a_customer(order_number, label, is_named):
+    assert replace(INVOICES[0], order_number=order_number).is_named_in(get_words(label)) == is_named
+
+
+def test_number_or_single_letter_is_no_shared_word():
+    assert invoice(1, "Centre X 25 Morin").count_shared_words(get_words("CENTRE X 25 MORIN")) == 1
+
+
+@pytest.mark.parametrize(
+    ("label", "is_named"), [("CH DAX", True), ("VIR DAX", False), ("CLINIQUE DU PARC", False)]
+)
+def test_uninvoiced_debt_is_named_by_a_whole_name_that_is_not_only_common_words(label, is_named):
+    debt = UninvoicedDebt(("Clinique", "Centre hospitalier de Dax"), "cotisation 2025", "/")
+    assert debt.is_named_in(get_words(label)) == is_named
+
+
+@pytest.mark.parametrize(("days", "expected"), [(0, ([9], False)), (-1, ([1], True))])
+def test_payment_that_the_bank_took_back_is_only_proposed_for_a_credit_up_to_its_return(days, expected):
+    payment = replace(INVOICES[0], pk=9, on=DAY, is_payment=True, returned_on=DAY + timedelta(days))
+    assert get_match(transfer("F2025-0001"), [*INVOICES, payment]) == expected
+
+
+def test_credit_that_the_bank_calls_a_return_is_never_exact():
+    assert get_match(replace(transfer("F2025-0001"), kind=Kind.RETURN)) == ([1], False)
+
+
+def test_recent_invoice_is_not_taken_for_a_payment():
+    assert get_match(transfer("F2025-0001", on=INVOICES[0].on + timedelta(20))) == ([1], True)
+
+
+def test_number_without_its_letter_needs_the_name_of_each_customer_to_be_sure():
+    assert get_groups(transfer("CH DAX F2025-0001 2025-0002", 1000)) == ([[1, 2]], False)
+
+
+def test_of_several_numbers_without_their_letter_the_one_of_the_same_amount_is_meant():
+    [match] = match_transactions([transfer("20250002 20250004", 180)], INVOICES)
+    assert (match.suggestions, match.has_number) == ([(INVOICES[3],)], True)
+
+
+def test_number_without_its_letter_does_not_quote_the_other_invoices_of_its_payment():
+    other = replace(INVOICES[1], pk=8, on=DAY, is_payment=True)
+    both = replace(other, pk=9, names=("CH Pau",), invoice_numbers=frozenset(["F2025-0001", "F2025-0002"]))
+    assert get_groups(transfer("VIR 2025-0001"), [other, both]) == ([[9]], False)
+
+
+def test_beside_an_exact_suggestion_only_the_same_amount_of_the_same_or_a_named_customer_is_shown():
+    candidates = [*INVOICES, invoice(6, "Clinique Saint-Étienne")]
+    assert get_suggested(transfer("F2025-0003 CH DAX ETIENNE"), candidates) == [3, 1, 6]
+
+
+def test_single_invoice_of_a_customer_counts_once_among_those_of_the_same_amount():
+    candidates = [invoice(rank, f"CH {rank}") for rank in range(6)]
+    assert get_suggested(transfer("VIR"), candidates) == list(range(6))

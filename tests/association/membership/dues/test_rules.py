@@ -16,6 +16,8 @@ from association.membership.dues.rules import (
     UnpaidDue,
     compare_imported_due,
     evaluate_voting_right,
+    find_bracket,
+    parse_brackets,
     prorate,
 )
 from cms.core.french import euros, round_to_cents
@@ -159,3 +161,31 @@ def test_imported_row_that_contradicts_the_due_is_rejected_with_one_reason(recor
 def test_two_overdue_dues_of_one_year_are_told_as_one_sum():
     right = evaluate_voting_right([OWED, OWED], ArrearsRule(), OWED.due_on + timedelta(days=1))
     assert f"dû {euros(2 * OWED.outstanding)} pour {OWED.year} :" in right.explanation
+
+
+@given(st.dictionaries(st.integers(1, 30), st.integers(0, 9999), max_size=6), st.decimals(-1, 32, places=1))
+def test_number_pays_the_amount_of_the_highest_threshold_that_it_reaches(amounts, number):
+    brackets = parse_brackets(Decimal(7), "\n".join(f"{start}:{amount}" for start, amount in amounts.items()))
+    reached = [start for start in amounts if start <= number]
+    assert find_bracket(brackets, number).amount == (amounts[max(reached)] if reached else 7)
+
+
+def test_brackets_are_read_as_people_type_them():
+    brackets = parse_brackets(Decimal(1), "À partir de 1 000 : 1 200,50 €\r\n\r\n100: 800")
+    assert [(" ".join(str(bracket).split()), bracket.amount) for bracket in brackets] == [
+        ("moins de 100", 1),
+        ("de 100 à moins de 1 000", 800),
+        ("1 000 et plus", Decimal("1200.50")),
+    ]
+
+
+def test_threshold_starts_its_bracket():
+    assert find_bracket(parse_brackets(Decimal(1), "400 : 900"), Decimal(400)).amount == 900
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"), [("1.000 : 5", "illisible"), ("0 : 5", "supérieur"), ("9:1\n9:2", "différent")]
+)
+def test_unreadable_null_or_repeated_threshold_is_refused(text, reason):
+    with pytest.raises(ValueError, match=reason):
+        parse_brackets(Decimal(1), text)

@@ -2,6 +2,7 @@
 
 from datetime import date, timedelta
 
+import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
@@ -83,3 +84,36 @@ def test_merge_keeps_every_representative_and_the_kept_holder(mandates):
 def test_duplicate_mandates_merge_into_one_covering_both_periods():
     duplicates = [mandate("kept", 5, 10, is_kept=True), mandate("other", 0, None, is_kept=False)]
     assert resolve_term_conflicts(duplicates) == [mandate("kept", 0, None, is_kept=True)]
+
+
+@pytest.mark.parametrize(("start", "end", "joined"), [(0, 7, (0, 10)), (7, 15, (5, 15))])
+def test_term_that_overlaps_and_extends_a_kept_one_is_joined_to_it(start, end, joined):
+    terms = [mandate("kept", 5, 10, is_kept=True), mandate("other", start, end, is_kept=False)]
+    assert resolve_term_conflicts(terms) == [mandate("kept", *joined, is_kept=True)]
+
+
+def test_open_term_stays_open_when_it_is_extended():
+    terms = [mandate("kept", 5, None, is_kept=True), mandate("other", 0, 7, is_kept=False)]
+    assert resolve_term_conflicts(terms) == [mandate("kept", 0, None, is_kept=True)]
+
+
+def test_terms_that_only_follow_each_other_stay_apart():
+    terms = [mandate("kept", 5, 10, is_kept=True), mandate("other", 10, 15, is_kept=False)]
+    assert resolve_term_conflicts(terms) == terms
+
+
+def test_other_holder_is_a_deputy_on_the_days_of_the_kept_one():
+    kept = mandate("kept", 5, 10, is_kept=True)
+    assert resolve_term_conflicts([mandate("other", 0, 7, is_kept=False, person="B"), kept]) == [
+        kept,
+        mandate("other", 0, 5, is_kept=False, person="B"),
+        mandate("other", 5, 7, is_kept=False, person="B", role=DEPUTY),
+    ]
+
+
+def test_piece_is_not_joined_across_the_days_on_which_its_person_is_the_holder():
+    deputy = mandate("deputy", 0, 5, is_kept=True, role=DEPUTY)
+    holder = mandate("holder", 5, 10, is_kept=True)
+    other = mandate("other", 0, 15, is_kept=False, role=DEPUTY)
+    rest = mandate("other", 10, 15, is_kept=False, role=DEPUTY)
+    assert resolve_term_conflicts([deputy, holder, other]) == [holder, deputy, rest]

@@ -14,6 +14,8 @@ from association.membership.rules.lifecycle import (
     Status,
     compute_membership_state,
     get_activation_date,
+    get_displayed_date,
+    get_effective_date,
 )
 
 TEXTS = st.sets(st.sampled_from(TextKind.values))
@@ -77,15 +79,6 @@ def test_ended_membership_stays_ended(life, on, later):
         assert at(life, on + timedelta(days=later)).status == state.status
 
 
-@given(lives(), days)
-def test_swapping_signature_dates_does_not_change_state(life, on):
-    events, signed, required = life
-    if signed.keys() != required or len(events) < 2 or events[1].kind != EventKind.ADMISSION:
-        return
-    swapped = dict(zip(sorted(signed), reversed([signed[text] for text in sorted(signed)]), strict=True))
-    assert at(life, on) == compute_membership_state(events, swapped, on, required)
-
-
 @given(lives())
 def test_status_on_a_date_does_not_depend_on_later_events(life):
     events, signed, required = life
@@ -93,3 +86,29 @@ def test_status_on_a_date_does_not_depend_on_later_events(life):
         later = [other for other in events[index:] if other.on > event.on]
         known = [other for other in events if other not in later]
         assert at(life, event.on).status == compute_membership_state(known, signed, event.on, required).status
+
+
+def day(number):
+    return DAY_ONE + timedelta(days=number)
+
+
+def test_status_changes_on_the_day_of_each_event_and_of_the_last_signature():
+    numbers = {"application": 1, "admission": 2, "suspension": 4, "reinstated": 5, "resignation": 6}
+    life = (
+        [DatedEvent(kind, day(number)) for kind, number in numbers.items()],
+        {"statutes": day(3)},
+        ["statutes"],
+    )
+    statuses = [at(life, day(number)).status for number in range(7)]
+    assert statuses == [None, "candidate", "admitted", "active", "suspended", "active", "resigned"]
+    assert (at(life, DAY_ONE).active_from, at(life, DAY_ONE).ended_on) == (day(3), day(6))
+
+
+def test_membership_that_ends_on_the_day_of_its_admission_is_never_active():
+    events = [DatedEvent(kind, DAY_ONE) for kind in ("application", "admission", "resignation")]
+    assert get_activation_date(events, {}, []) is None
+
+
+def test_departure_is_dated_by_the_last_day_of_membership():
+    assert [get_displayed_date(kind, day(1)) for kind in ("resignation", "refusal")] == [day(0), day(1)]
+    assert [get_effective_date(kind, day(1)) for kind in ("resignation", "refusal")] == [day(2), day(1)]

@@ -1,6 +1,6 @@
 """Tests of proposal services: only changes that staff saw and accepted are saved."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from functools import partial
 from importlib import import_module
 
@@ -21,7 +21,9 @@ from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
+from tests.association.membership.rows import create_contact, create_membership, create_term, reload
 from tests.concurrency import run_concurrently
+from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -33,7 +35,7 @@ def make_representative(organisation, kind="holder", **fields):
     """Return a new account whose person represents the organisation."""
     user = factories.UserFactory()
     person = factories.create_person(email=f"rep{user.pk}@clinique.invalid", user=user, **fields)
-    factories.create_representative(person, organisation, kind)
+    create_term(organisation, kind=kind, person=person, start_on=date(2024, 4, 1))
     return user
 
 
@@ -240,3 +242,66 @@ def test_upgrade_keeps_the_refusal_of_a_billing_address_beside_accepted_contacts
     partly.refresh_from_db()
     assert (partly.values, partly.accepted) == ({"contacts": [[], []]}, ["contacts"])
     assert partly.comment.endswith("a@clinique.invalid → b@clinique.invalid (modification refusée).")
+
+
+def test_message_for_staff_opens_a_proposal_or_joins_the_pending_one_once(hospital):
+    with record_effects() as effects:
+        for text in ("Premier.", "Second.", "Premier."):
+            proposals.add_message(organisation=hospital, text=text)
+    assert hospital.proposals.waiting().get().comment == "Premier.\nSecond."
+    assert (effects.actions, effects.emails) == (["membership.propose", "membership.edit_proposal"], [])
+
+
+def test_refusal_needs_a_reason_changes_nothing_and_is_final(hospital, user, proposal):
+    with pytest.raises(BusinessRuleError, match="pourquoi"):
+        decide(proposal, "city", "inconnu", "autre", "encore")
+    with record_effects() as effects:
+        decide(proposal, answer="Erreur")
+    assert (reload(proposal).state, reload(hospital).updated_at) == (State.DECLINED, hospital.updated_at)
+    assert effects.actions == ["membership.decide_proposal"]
+    assert effects.emails == [("membership.proposal_answer", user.person.preferred_email)]
+    with pytest.raises(BusinessRuleError, match="déjà reçu sa réponse"):
+        decide(proposal, answer="Erreur")
+
+
+@pytest.mark.parametrize("postcode", ["31100", "99999"])
+def test_department_stays_if_the_new_postcode_is_in_it_or_in_none(hospital, postcode):
+    Organisation.objects.update(department=Department.objects.get(code="31"))
+    with record_effects() as effects:
+        decide(hospital.proposals.create(values={"postcode": ["31000", postcode]}), "postcode")
+    assert (reload(hospital).department.code, effects.entries[0].data["fields"]) == ("31", ["postcode"])
+
+
+def test_only_the_accepted_values_are_checked_again(hospital):
+    Organisation.objects.update(website="pas un site")
+    proposal = hospital.proposals.create(values={"email": ["", "nulle part"], "city": ["Toulouse", "Albi"]})
+    with pytest.raises(BusinessRuleError, match="e-mail"):
+        decide(proposal, "email", "city")
+    assert decide(proposal, "city", answer="Adresse fausse").state == State.PARTLY
+
+
+@pytest.mark.parametrize("has_person", [True, False])
+def test_author_without_an_address_on_record_is_answered_at_that_of_the_account(hospital, has_person):
+    author = factories.UserFactory()
+    if has_person:
+        factories.create_person(user=author).emails.all().delete()
+    with record_effects() as effects:
+        decide(hospital.proposals.create(proposed_by=author))
+    assert effects.emails == [("membership.proposal_answer", author.email)]
+
+
+def test_stored_value_that_differs_only_by_its_spacing_is_no_change(hospital):
+    Organisation.objects.update(phone="0536490001")
+    with pytest.raises(proposals.NoChangeError, match="Aucune modification"):
+        proposals.propose_by_link(organisation=hospital, values={"phone": "05 36 49 00 01"})
+
+
+def test_replaced_contacts_are_those_of_the_organisation_and_a_link_is_answered_with_its_page(hospital):
+    create_membership(organisation=hospital)
+    create_contact(hospital, role="billing", email="compta@ch.invalid")
+    other = create_contact(factories.OrganisationFactory(), label="Accueil", phone="15")
+    Organisation.objects.update(email="accueil@ch.invalid")
+    with record_effects() as effects:
+        decide(hospital.proposals.create(values={"contacts": [[], []]}), "contacts")
+    assert list(OrganisationContact.objects.all()) == [other]
+    assert "/mon-organisation/" in effects.messages[0].text

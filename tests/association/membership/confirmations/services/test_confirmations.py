@@ -1,36 +1,28 @@
 """Tests of the yearly confirmation services: opening, e-mailed link, single answer and staff review."""
 
 import re
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 from django.utils import timezone
-from hypothesis import given
-from hypothesis import strategies as st
 
 from association.groups.models import GroupRole, WorkingGroup
 from association.membership.confirmations.confirmed_parts import get_people_parts
-from association.membership.confirmations.rules import accepts_answers
 from association.membership.confirmations.services import confirmations, proposals
 from association.membership.confirmations.services.confirmations import ConfirmationLink
-from association.membership.models import ChangeProposal, Confirmation
+from association.membership.models import ChangeProposal, Confirmation, ConfirmationCampaign
 from association.people.organisation_links import OrganisationLink
 from association.people.services.emails import add_email
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.test_proposals_services import decide, make_representative
+from tests.association.membership.confirmations.services.test_proposals import decide, make_representative
+from tests.association.membership.rows import create_membership
+from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
 
 TODAY = timezone.localdate
-DAYS = st.integers(-60, 60).map(lambda days: date(2026, 6, 15) + timedelta(days=days))
-
-
-@given(DAYS, st.none() | DAYS, DAYS)
-def test_link_is_valid_until_deadline_unless_closed(deadline, closed_on, on):
-    is_open = accepts_answers(deadline, closed_on, on)
-    assert is_open == (on <= deadline and not (closed_on and on >= closed_on))
 
 
 pytestmark = pytest.mark.django_db
@@ -41,7 +33,7 @@ def clinic():
     organisation = factories.OrganisationFactory(
         display_name="Clinique des Essais", phone="05 36 49 00 01", email="contact@clinique.invalid"
     )
-    factories.create_member(organisation=organisation)
+    create_membership(organisation=organisation)
     return organisation
 
 
@@ -56,11 +48,11 @@ def of(organisation):
 
 def test_link_is_emailed_to_holder_or_else_to_contact_point(clinic):
     represented = factories.OrganisationFactory(email="contact@hopital.invalid")
-    factories.create_member(organisation=represented)
+    create_membership(organisation=represented)
     user = make_representative(represented, first_name="Anne", last_name="Martin")
     unreachable = factories.OrganisationFactory()
-    factories.create_member(organisation=unreachable)
-    factories.create_candidate()
+    create_membership(organisation=unreachable)
+    create_membership("candidate")
     campaign = opened()
     assert campaign.confirmations.count() == 3
     assert sorted(Message.objects.values_list("address", flat=True)) == sorted(
@@ -190,7 +182,7 @@ def test_people_only_correction_is_accepted_and_empty_one_refused(clinic):
 
 def test_only_non_respondents_are_reminded_once_per_fortnight(clinic):
     answered = factories.OrganisationFactory(email="ok@essai.invalid")
-    factories.create_member(organisation=answered)
+    create_membership(organisation=answered)
     campaign = opened()
     confirmations.confirm(confirmation=of(answered))
     with pytest.raises(BusinessRuleError, match="Aucun adhérent à relancer"):
@@ -206,7 +198,7 @@ def test_only_non_respondents_are_reminded_once_per_fortnight(clinic):
 
 def test_newly_added_email_address_is_contacted_immediately():
     organisation = factories.OrganisationFactory()
-    factories.create_member(organisation=organisation)
+    create_membership(organisation=organisation)
     campaign = opened()
     make_representative(organisation)
     assert confirmations.send_confirmation_reminders(campaign=campaign) == 1
@@ -227,3 +219,40 @@ def test_people_parts_list_representatives_and_experts_without_emails(clinic):
     assert "Noir" in line
     assert "Sein" in line
     assert "invalid" not in str(parts)
+
+
+def test_confirmation_keeps_the_days_of_its_request_and_of_its_reminder(clinic):
+    campaign = opened()
+    assert (of(clinic).asked_on, of(clinic).reminded_on) == (TODAY(), None)
+    assert confirmations.get_confirmations_to_remind(campaign, TODAY() + timedelta(days=14)) == [of(clinic)]
+
+
+def test_campaign_needs_members():
+    with pytest.raises(BusinessRuleError, match="pas encore d’adhérent"):
+        opened()
+
+
+def test_member_that_has_left_is_not_reminded_and_staff_are_told_why_nobody_is():
+    campaign = ConfirmationCampaign.objects.create(year=2026, deadline=TODAY())
+    with pytest.raises(BusinessRuleError, match="tous ont répondu"):
+        confirmations.send_confirmation_reminders(campaign=campaign)
+    for organisation in (
+        factories.OrganisationFactory(email="a@ch.invalid"),
+        create_membership().organisation,
+    ):
+        campaign.confirmations.create(organisation=organisation)
+    with pytest.raises(BusinessRuleError, match=r"1.adhérent sans réponse"):
+        confirmations.send_confirmation_reminders(campaign=campaign)
+
+
+def test_campaign_is_closed_once_and_only_remarks_are_settled(clinic):
+    campaign = ConfirmationCampaign.objects.create(year=2026, deadline=TODAY())
+    with pytest.raises(BusinessRuleError, match="Aucun changement"):
+        confirmations.settle(
+            confirmation=campaign.confirmations.create(organisation=clinic), settlement="Fait"
+        )
+    with record_effects() as effects:
+        confirmations.close_campaign(campaign=campaign)
+    assert (effects.actions, effects.emails) == (["membership.close_confirmation"], [])
+    with pytest.raises(BusinessRuleError, match="déjà close"):
+        confirmations.close_campaign(campaign=campaign)

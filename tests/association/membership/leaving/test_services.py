@@ -1,0 +1,42 @@
+"""Tests of the service that records a resignation."""
+
+import pytest
+from django.core.files.base import ContentFile
+
+from association.membership.leaving.services import record_resignation
+from cms.core.errors import BusinessRuleError
+from tests.association.finance.rows import ago
+from tests.association.membership.rows import create_membership, reload
+from tests.effects import record_effects
+
+pytestmark = pytest.mark.django_db
+
+
+def test_resignation_keeps_its_letter_and_may_take_effect_on_its_day():
+    member = create_membership()
+    letter = ContentFile(b"%PDF", "lettre.pdf")
+    with record_effects() as effects:
+        record_resignation(
+            membership=member, letter_date=ago(3), received_on=ago(3), on=ago(3), letter=letter
+        )
+    member = reload(member)
+    assert (member.status, member.resignation.effective_on, bool(member.resignation.letter)) == (
+        "resigned",
+        ago(3),
+        True,
+    )
+    assert (effects.actions, effects.emails) == (["membership.resignation"], [])
+
+
+def test_dates_follow_that_of_the_letter_if_it_is_known():
+    member = create_membership()
+    for received, effective, message in (
+        (4, 0, "réception ne peut"),
+        (0, 4, "fin de l’adhésion"),
+        (-1, 0, "futur"),
+    ):
+        with pytest.raises(BusinessRuleError, match=message):
+            record_resignation(
+                membership=member, letter_date=ago(3), received_on=ago(received), on=ago(effective)
+            )
+    assert record_resignation(membership=member, received_on=ago(0), on=ago(9)).ended_on == ago(9)
