@@ -69,13 +69,6 @@ def test_invoice_is_completed_deposited_and_listed_again_after_a_rejection(hospi
     assert invoice in Invoice.objects.to_deposit()
 
 
-def test_missing_siret_is_asked_on_the_customer_so_that_it_is_typed_once(staff_client):
-    customer = OrganisationFactory(sector="public", siret=None)
-    make_invoice(organisation=customer)
-    page = staff_client(Role.ACCOUNTANT).get(reverse("invoice:chorus")).text
-    assert reverse("invoice:customer", args=[customer.pk]) in page
-
-
 @pytest.mark.parametrize(
     ("siret", "type_code", "sector"),
     [

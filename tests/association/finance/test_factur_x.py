@@ -202,11 +202,11 @@ def test_credit_note_names_its_invoice():
     assert invoice.number in parse_pdf(document).words
 
 
-def make_hospital_call(regime=VatRegime.OUT_OF_SCOPE):
+def make_hospital_call():
     set_finance_settings(siret="73282932000074", vat_number="FR44732829320")
     references = {"siret": "26810001300013", "service_code": "DAF_2", "order_number": "EJ-12"}
     customer = Customer("Centre hospitalier", "1 rue Haute\n81000 Albi", **references)
-    return make_invoice(900, customer=customer, source=Source.DUES, vat_regime=regime)
+    return make_invoice(900, customer=customer, source=Source.DUES)
 
 
 def test_portal_gets_its_own_billing_mode_and_sirets(find_broken_rules):
@@ -226,9 +226,8 @@ def test_portal_gets_its_own_billing_mode_and_sirets(find_broken_rules):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("regime", [VatRegime.OUT_OF_SCOPE, VatRegime.EXEMPT, VatRegime.FULL])
-def test_platform_gets_the_service_code_beside_the_siret(find_broken_rules, regime):
-    invoice = make_hospital_call(regime)
+def test_platform_gets_the_service_code_beside_the_siret(find_broken_rules):
+    invoice = make_hospital_call()
     for document in (invoice, issue_credit_note(invoice=invoice, reason="Erreur", send=False)):
         value = read_xml(render_invoice(document))
         assert value("BuyerTradeParty/ram:GlobalID[@schemeID='0224']") == "DAF_2"

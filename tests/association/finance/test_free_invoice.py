@@ -14,7 +14,7 @@ from cms.mail.models import Message
 from tests.association.finance.factories import set_finance_settings
 from tests.factories import OrganisationFactory
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("blank_invoices")]
 
 
 def fill(**values):

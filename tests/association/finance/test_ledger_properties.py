@@ -193,7 +193,10 @@ class Ledger(RuleBasedStateMachine):
 @pytest.mark.django_db
 def test_ledger_keeps_its_invariants_after_any_sequence():
     run_state_machine_as_test(
-        Ledger, settings=settings(max_examples=10, stateful_step_count=10, deadline=None)
+        Ledger,
+        settings=settings(
+            max_examples=settings.default.max_examples // 10, stateful_step_count=10, deadline=None
+        ),
     )
 
 

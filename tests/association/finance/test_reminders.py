@@ -14,7 +14,7 @@ from tests.association.finance.factories import make_invoice, set_finance_settin
 from tests.factories import OrganisationFactory
 from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("blank_invoices")]
 
 
 @shared_fixture

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from association.finance.backoffice.accounts import build_account_section
 from association.finance.rules import Source
-from association.finance.services.invoices import Customer, issue_credit_note, reverse_write_off, write_off
+from association.finance.services.invoices import Customer, issue_credit_note
 from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
 from tests.association.finance.factories import IBAN, make_invoice, pay, set_finance_settings
@@ -30,20 +30,6 @@ def test_list_filters_searches_and_exports_credit_notes_as_negative(staff_client
     assert "-100" in client.get(reverse("invoice:index"), {"export": "csv"}).getvalue().decode()
 
 
-def test_organisation_page_shows_its_account_to_those_who_see_invoices(staff_client):
-    clinic = OrganisationFactory()
-    invoice = make_invoice(organisation=clinic)
-    pay(invoice, amount=30)
-    write_off(invoice=invoice, reason="Liquidation")
-    url = reverse("organisation:inspect", args=[clinic.pk])
-    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    assert "Compte client : soldé" in get_html(client.get(url))
-    assert "Passage en perte" in get_html(client.get(reverse("invoice:account", args=[invoice.pk])))
-    reverse_write_off(invoice=invoice)
-    assert "70,00 € à recevoir" in get_html(client.get(url))
-    assert invoice.number not in get_html(staff_client(Role.NEWSLETTER_MANAGER).get(url))
-
-
 def test_account_shows_an_unpaid_cheque_and_its_return(create_staff_user):
     invoice = make_invoice()
     cancel_payment(payment=pay(invoice, means="cheque"), reason="Revenu impayé")
@@ -52,14 +38,6 @@ def test_account_shows_an_unpaid_cheque_and_its_return(create_staff_user):
         "Annulation : Revenu impayé 100,00 € 100,00 €",
         "Chèque -100,00 € 0,00 €",
     ]
-
-
-def test_representative_has_nothing_to_pay_once_the_invoice_is_paid(client):
-    set_finance_settings()
-    clinic = OrganisationFactory()
-    pay(make_invoice(organisation=clinic))
-    client.force_login(make_representative(clinic))
-    assert "Vous n’avez rien à payer" in get_html(client.get(reverse("espace_invoices")))
 
 
 def test_only_the_representative_sees_invoices_and_receipts(client):

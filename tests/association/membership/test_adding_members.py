@@ -21,7 +21,7 @@ from tests.association.finance.factories import set_finance_settings
 from tests.association.membership.dues_factories import create_called_due, create_rate
 from tests.factories import today
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("blank_invoices")]
 
 HOSPITAL = {"name": "Centre hospitalier d’Apt", "postcode": "84400", "city": "Apt"}
 DIRECTOR = {"first_name": "Anne", "last_name": "Roux", "email": "anne@apt.invalid", "function": "Directrice"}

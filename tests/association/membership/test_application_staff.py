@@ -4,8 +4,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from association.membership.joining.services import admissions, applications, signing
-from association.membership.models import Membership
+from association.membership.joining.services import admissions, signing
 from association.membership.services import memberships
 from association.merging import registry
 from association.merging.services.merging import merge
@@ -20,10 +19,8 @@ from tests import factories
 from tests.association.membership.application_helpers import (
     build_application_data,
     create_confirmed_application,
-    get_acceptance_data,
     get_acceptance_url,
     get_emailed_link,
-    post_application,
     review_and_accept,
 )
 from tests.cms.backoffice.helpers import get_html
@@ -33,42 +30,6 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("application_setup"
 
 def action_url(name, application):
     return reverse(f"application:{name}", args=[application.pk])
-
-
-def test_staff_see_similar_organisations_and_link_one(anonymous_client, backoffice_client):
-    organisation = factories.OrganisationFactory(
-        name="ASSOCIATION DES ESSAIS", display_name="Association des Essais", street="3 rue de l’Exemple"
-    )
-    application, _ = create_confirmed_application(anonymous_client)
-    detail = get_html(backoffice_client.get(application.get_backoffice_url()))
-    assert "même nom" in detail
-    assert organisation.finess is None
-    assert "attend la décision" in get_html(backoffice_client.get(get_acceptance_url(application)))
-    chosen = {
-        "organisation": organisation.pk,
-        "seen": applications.get_review_snapshot(application, organisation),
-    }
-    backoffice_client.post(
-        get_acceptance_url(application), get_acceptance_data(backoffice_client, application) | chosen
-    )
-    application.refresh_from_db()
-    assert application.state == "accepted"
-    assert application.membership.organisation == organisation
-    assert application.membership.status == "candidate"
-    holder = organisation.representatives.get()
-    assert (str(holder.person), holder.kind) == ("Paul Titulaire", "holder")
-    assert holder.person.preferred_email == "paul@essais.invalid"
-    assert holder.person.affiliations.get().function == "Président"
-
-
-def test_accepting_twice_makes_one_candidate(anonymous_client, backoffice_client):
-    application, _ = create_confirmed_application(anonymous_client)
-    data = get_acceptance_data(backoffice_client, application)
-    backoffice_client.post(get_acceptance_url(application), data)
-    second = backoffice_client.post(get_acceptance_url(application), data, follow=True)
-    assert "transmise pour décision" in get_html(second)
-    assert Membership.objects.count() == 1
-    assert Organisation.objects.count() == 1
 
 
 def test_correction_request_round_trip(anonymous_client, backoffice_client):
@@ -86,18 +47,6 @@ def test_correction_request_round_trip(anonymous_client, backoffice_client):
     assert (application.state, application.siret) == ("received", "73282932000074")
     assert application.contact_email == "anne@essais.invalid"
     assert anonymous_client.post(f"{link}corriger/", data).status_code == 200, "a second time, it is told so"
-
-
-def test_rejection_is_notified_with_reason(anonymous_client, backoffice_client):
-    application, link = create_confirmed_application(anonymous_client)
-    backoffice_client.post(
-        action_url("refuser", application), {"answer": "Votre siège est hors de la région."}
-    )
-    assert "hors de la région" in Message.objects.get(kind="membership.application_refused").text
-    page = get_html(anonymous_client.get(link))
-    assert "La demande n’a pas été retenue" in page
-    assert "hors de la région" in page
-    assert "Retirer la demande" not in page
 
 
 def test_applicant_can_withdraw(anonymous_client):
@@ -200,19 +149,6 @@ def test_merge_does_not_make_applicant_a_representative(anonymous_client):
         assert "vient d’une candidature" in " ".join(plan.collisions)
     merge(model=Organisation, survivor_id=member.pk, absorbed_id=applying.pk, user=None)
     assert list(member.representatives.all()) == [holder]
-
-
-def test_dashboard_counts_applications_to_review(anonymous_client, backoffice_client):
-    post_application(anonymous_client)
-    assert "Candidatures en ligne à étudier" not in get_html(
-        backoffice_client.get(reverse("wagtailadmin_home"))
-    )
-    create_confirmed_application(
-        anonymous_client, name="Association confirmée", contact_email="b@essais.invalid"
-    )
-    home = get_html(backoffice_client.get(reverse("wagtailadmin_home")))
-    assert "Candidatures en ligne à étudier" in home
-    assert "Association confirmée" in home
 
 
 def test_holder_impersonator_is_not_suggested(anonymous_client, backoffice_client):

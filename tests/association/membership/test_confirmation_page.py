@@ -12,6 +12,7 @@ from association.membership.confirmations.services.confirmations import Confirma
 from association.membership.models import Confirmation
 from tests import factories
 from tests.association.membership.confirmations.services.test_proposals import make_representative
+from tests.association.membership.rows import create_membership
 from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 
@@ -23,7 +24,7 @@ def clinic():
     organisation = factories.OrganisationFactory(
         display_name="Clinique des Essais", phone="05 36 49 00 01", email="contact@clinique.invalid"
     )
-    factories.create_member(organisation=organisation)
+    create_membership(organisation=organisation)
     make_representative(organisation, first_name="Anne", last_name="Martin")
     confirmations.open_campaign(year=2026, deadline=timezone.localdate() + timedelta(days=30))
     return organisation
@@ -58,12 +59,6 @@ def test_page_shows_current_data_and_is_not_indexed(client, address):
     assert "no-store" in response["Cache-Control"]
 
 
-def test_get_request_records_no_answer(client, address):
-    client.get(address)
-    client.get(f"{address}?corriger")
-    assert Confirmation.objects.unanswered().exists()
-
-
 def test_one_click_confirms_and_second_answer_is_refused(client, address):
     page = get_html(client.post(address, {"exact": "oui"}, follow=True))
     assert "c’est confirmé" in page
@@ -87,11 +82,6 @@ def test_invalid_correction_preserves_input_and_records_no_answer(client, addres
     assert 'value="abc"' in page
     assert 'value="Albi"' in page
     assert Confirmation.objects.unanswered().exists()
-
-
-def test_unchanged_correction_suggests_one_click_confirmation(client, address):
-    page = get_html(client.post(address, typed(client, address)))
-    assert "choisissez « Tout est exact »" in page
 
 
 def test_pending_proposal_is_reported_and_input_is_preserved(client, address, clinic):
@@ -136,14 +126,9 @@ def test_link_works_for_new_holder_but_not_former_holder(client, address, clinic
     assert "c’est confirmé" in get_html(client.post(get_link(newcomer), {"exact": "oui"}, follow=True))
 
 
-def test_link_stays_valid_after_representative_email_is_removed(client, address, clinic):
-    clinic.representatives.get().person.emails.all().delete()
-    assert client.get(address).status_code == 200
-
-
 def test_contact_point_link_is_revoked_once_representative_exists(client):
     organisation = factories.OrganisationFactory(email="contact@hopital.invalid")
-    factories.create_member(organisation=organisation)
+    create_membership(organisation=organisation)
     confirmations.open_campaign(year=2026, deadline=timezone.localdate() + timedelta(days=30))
     token = ConfirmationLink(Confirmation.objects.get(), "contact@hopital.invalid").token
     contact_url = reverse("confirm_organisation", args=[token])

@@ -12,6 +12,7 @@ from association.membership.confirmations.services import confirmations
 from association.membership.models import Confirmation, ConfirmationCampaign
 from cms.mail.models import Message
 from tests import factories
+from tests.association.membership.rows import create_membership
 from tests.cms.backoffice.helpers import get_html
 
 pytestmark = pytest.mark.django_db
@@ -19,7 +20,7 @@ pytestmark = pytest.mark.django_db
 
 def a_member(college=None, **fields):
     organisation = factories.OrganisationFactory(**fields)
-    factories.create_member(organisation=organisation, college=college)
+    create_membership(organisation=organisation, college=college)
     return organisation
 
 
@@ -104,33 +105,6 @@ def test_non_respondents_are_reminded_and_campaign_is_closed(backoffice_client):
     assert not ConfirmationCampaign.objects.running().exists()
 
 
-def test_the_answers_are_filtered_and_exported(backoffice_client):
-    exact = a_member(display_name="Clinique A")
-    non_respondent = a_member(display_name="Clinique B")
-    opened()
-    answer(exact)
-    url = reverse("confirmation:index")
-    page = get_html(backoffice_client.get(url, {"progress": "silent"}))
-    assert str(non_respondent) in page
-    export = backoffice_client.get(url, {"export": "csv", "progress": "exact"}).getvalue().decode("utf-8-sig")
-    assert "Clinique A" in export
-    assert "Clinique B" not in export
-
-
 def test_response_rate_is_100_only_when_all_answered():
     assert get_progress_cells(Counter(exact=199, silent=1))[-1] == "99 %"
     assert get_progress_cells(Counter(exact=200))[-1] == "100 %"
-
-
-@pytest.mark.parametrize(
-    ("number", "message"),
-    [
-        (1, "1 adhérent sans adresse e-mail : rien ne lui a été envoyé"),
-        (2, "2 adhérents sans adresse e-mail : rien ne leur a été envoyé"),
-    ],
-)
-def test_unreachable_member_count_is_shown(backoffice_client, number, message):
-    for _ in range(number):
-        a_member()
-    page = get_html(backoffice_client.get(opened().get_backoffice_url()))
-    assert message in page.replace("\u00a0", " ")

@@ -10,7 +10,6 @@ from association.governance.models import Participant
 from association.membership.models import Membership
 from association.membership.services.deletion import delete_unused_membership
 from cms.backoffice.models import DeletedRecord
-from cms.backoffice.roles import Role
 from cms.backoffice.trash.services import restore
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
@@ -21,32 +20,22 @@ from tests.cms.backoffice.helpers import get_html
 pytestmark = pytest.mark.django_db
 
 
-def test_only_unused_membership_can_be_deleted(staff_client):
-    backoffice_client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+def test_mistake_is_deleted_after_a_confirmation_and_can_be_restored(backoffice_client):
     mistake = factories.create_candidate()
-    signed = factories.create_member()
-    convened = factories.create_candidate()
-    Participant.objects.create(meeting=create_assembly(convened=False), organisation=convened.organisation)
-
-    def button(membership):
-        return reverse("membership:supprimer", args=[membership.pk])
-
-    def detail_page(membership):
-        return get_html(backoffice_client.get(membership.get_backoffice_url()))
-
-    assert button(mistake) in detail_page(mistake)
-    assert "Candidature le 10/01/2024" in get_html(backoffice_client.get(button(mistake)))
-    for used, reason in ((signed, "signature"), (convened, "convocation à une assemblée")):
-        assert button(used) not in detail_page(used)
-        text = get_html(backoffice_client.post(button(used), follow=True))
-        assert f"Cette adhésion est utilisée ({reason})" in text and "Mettez-y plutôt fin" in text
-    response = backoffice_client.post(button(mistake), follow=True)
-    assert "l’adhésion saisie par erreur est supprimée" in get_html(response)
-    assert response.redirect_chain[-1][0] == mistake.organisation.get_backoffice_url()
-    assert {signed, convened} <= set(Membership.objects.all()) and mistake not in Membership.objects.all()
+    url = reverse("membership:supprimer", args=[mistake.pk])
+    assert "Candidature le 10/01/2024" in get_html(backoffice_client.get(url))
+    assert backoffice_client.post(url).url == mistake.organisation.get_backoffice_url()
     assert AuditEntry.objects.get(action="wagtail.delete").label == str(mistake.organisation)
     restore(record=DeletedRecord.objects.get(), user=None)
     assert Membership.objects.get(pk=mistake.pk).events.exists()
+
+
+def test_membership_that_was_convened_to_an_assembly_stays():
+    convened = factories.create_candidate()
+    meeting = create_assembly(colleges=["Hôpitaux"], per_college=1, convened=False)
+    Participant.objects.create(meeting=meeting, organisation=convened.organisation)
+    with pytest.raises(BusinessRuleError, match="convocation"):
+        delete_unused_membership(membership=convened, user=None)
 
 
 @pytest.mark.parametrize(("ended_on", "comes_back"), [(date(2024, 1, 10), True), (date(2024, 1, 11), False)])

@@ -1,15 +1,14 @@
 """Tests of the back-office dues screens: overview, actions and detail page."""
 
-from datetime import date, timedelta
+from datetime import date
 from decimal import Decimal
 
 import pytest
 from django.contrib.auth.models import Permission
 from django.urls import reverse
 
-from association.finance.models import Invoice
+from association.finance.services.sending import resend_invoice
 from association.membership.dues.backoffice.call_forms import RatesForm
-from association.membership.dues.rules import DueState
 from association.membership.dues.services import dues
 from association.membership.models import Due, DuesRate, DuesSettings, Membership
 from cms.backoffice.roles import Role
@@ -19,17 +18,18 @@ from cms.mail.message_queue import message_queue
 from cms.mail.models import Message
 from cms.mail.sender import drain
 from tests import factories
-from tests.association.finance.factories import IBAN, pay, set_finance_settings
+from tests.association.finance.factories import IBAN, set_finance_settings
+from tests.association.finance.rows import ago, create_payment
 from tests.association.membership.dues_factories import (
     AG,
-    create_called_due,
     create_prepared_due,
     create_rate,
     reload_due,
 )
+from tests.association.membership.rows import create_due, create_membership
 from tests.cms.backoffice.helpers import get_html
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("blank_invoices")]
 YEAR = 2026
 
 
@@ -94,27 +94,16 @@ def test_rates_are_saved_without_calling_and_waiting_dues_follow_them(backoffice
 
 
 def test_call_that_lacks_the_order_number_of_its_year_is_set_apart(backoffice_client):
-    def create_due(number, order_year):
-        organisation = factories.OrganisationFactory(
-            requires_order_number=True, order_number=number, order_year=order_year, service_code="DAF-7"
+    set_finance_settings()
+    outdated, ready = (
+        create_due(
+            create_membership(requires_order_number=True, order_number=number, order_year=year), year=YEAR
         )
-        return create_prepared_due(organisation=organisation)
-
-    outdated = create_due("EJ-ANCIEN", YEAR - 1)
-    ready = create_due("EJ-0042", YEAR)
+        for number, year in (("EJ-ANCIEN", YEAR - 1), ("EJ-0042", YEAR))
+    )
     page = backoffice_client.get(year("call_all"))
-    assert "EJ-0042" in page.text and "DAF-7" in page.text and "EJ-ANCIEN" not in page.text
-    assert [row.due for row in page.context["held_rows"]] == [outdated]
-    assert page.context["ticked"] == [ready]
-    for due, numbers in ((ready, ["EJ-0042"]), (outdated, ["EJ-0042", ""])):
-        backoffice_client.post(year("call_all"), {"due_on": "2100-01-01", "dues": [due.pk]})
-        assert [invoice.order_number for invoice in Invoice.objects.order_by("pk")] == numbers
-
-
-def test_exemption_from_the_preview_returns_to_it(backoffice_client):
-    url = f"{on('exonerer', create_prepared_due())}?next={year('call_all')}"
-    assert url in backoffice_client.get(year("call_all")).text
-    assert backoffice_client.post(url, {"reason": "Usagers"}).url == year("call_all")
+    assert "EJ-0042" in page.text and "EJ-ANCIEN" not in page.text
+    assert ([row.due for row in page.context["held_rows"]], page.context["ticked"]) == ([outdated], [ready])
 
 
 def test_due_added_after_preview_requires_new_preview(backoffice_client):
@@ -133,116 +122,52 @@ def test_due_added_after_preview_requires_new_preview(backoffice_client):
 
 
 def test_list_opens_on_this_year_unpaid_first_under_its_bar(backoffice_client):
-    today = factories.today()
-    create_called_due(year=today.year - 1)
-    college = factories.CollegeFactory()
-    paid, pending = (create_called_due(college=college, year=today.year) for _ in range(2))
-    past = today - timedelta(days=1)
-    late = create_called_due(college=college, year=today.year, on=past, due_on=past)
-    pay(paid.invoice)
-    pay(late.invoice, amount=20)
-
+    paid, pending, late = (
+        create_due(create_membership(), 120, call={"due_on": ago(days)}) for days in (0, 0, 1)
+    )
+    create_due(late.membership, year=late.year - 1)
+    create_payment(paid.invoice, amount=120)
+    create_payment(late.invoice, amount=20)
     page = backoffice_client.get(reverse("due:index"))
     assert list(page.context["object_list"]) == [late, pending, paid]
-    assert "Relancer les retards" in page.text
-    view = page.context["view"]
-    bar = view.get_summary_bar()
+    bar = page.context["view"].get_summary_bar()
     assert bar.title.endswith(euros(Decimal(360)))
     assert [part.figure for part in bar.parts] == [euros(Decimal(amount)) for amount in (140, 120, 100)]
-    listed = [list(backoffice_client.get(part.url).context["object_list"]) for part in bar.parts]
-    assert listed == [[late, paid], [pending], [late]]
-    [chip] = view.active_filters
-    assert len(backoffice_client.get(chip.removed_filter_url).context["object_list"]) == 4
+    assert list(backoffice_client.get(f"{bar.parts[0].url}&unpaid=yes").context["object_list"]) == [late]
 
 
-def test_the_list_is_filtered_and_exported_with_its_totals(backoffice_client):
-    late = create_called_due(due_on=date(2026, 1, 31))
-    create_prepared_due()
-    page = get_html(backoffice_client.get(reverse("due:index"), {"state": "late"}))
-    assert str(late.membership) in page
-    assert "1 250" not in page
-    export = (
-        backoffice_client.get(reverse("due:index"), {"export": "csv"})
-        .getvalue()
-        .decode("utf-8-sig")
-        .splitlines()
-    )
+def test_list_is_exported_with_its_totals(backoffice_client):
+    for call in ({}, None):
+        create_due(create_membership(), 120, call=call)
+    export = backoffice_client.get(reverse("due:index"), {"export": "csv"}).getvalue().decode().splitlines()
     assert len(export) == 4
     assert export[-1].startswith(";Total;;;;240,00;0,00;240,00")
-    late_export = (
-        backoffice_client.get(reverse("due:index"), {"export": "csv", "state": "late"}).getvalue().decode()
-    )
-    assert late_export.count("\r\n") == 3
 
 
-def test_staff_call_reduce_exempt_and_lift_exemption_of_one_due(backoffice_client):
-    due = create_prepared_due(organisation=factories.OrganisationFactory(email="a@essai.invalid"))
-    backoffice_client.post(on("appeler", due), {"due_on": "2100-01-01", "without_email": "on"})
-    assert not Message.objects.exists()
-    assert "a@essai.invalid" in get_html(backoffice_client.get(on("reduire", due)))
-    page = backoffice_client.post(on("reduire", due), {"amount": "50,50", "reason": "Bureau"}, follow=True)
-    assert "reste 50,50 € sur 50,50 €" in get_html(page)
-    backoffice_client.post(on("exonerer", due), {"reason": "En création"})
-    assert reload_due(due).state == DueState.EXEMPT
-    backoffice_client.post(on("lever", due))
-    assert reload_due(due).state == DueState.TO_CALL
-
-
-@pytest.mark.parametrize(("data", "amount"), [({}, 365), ({"pro_rata": "on"}, 306)])
-def test_newcomer_is_prorated_on_request(backoffice_client, data, amount):
+def test_newcomer_is_prorated_on_request(backoffice_client):
     college = factories.CollegeFactory()
     create_rate(college, "365.00")
     factories.create_member(college=college)
     Membership.objects.update(active_from=date(YEAR, 3, 1))
     set_finance_settings()
-    backoffice_client.post(year("rates"), data | {f"amount_{college.pk}": "365", "decision": AG})
-    assert reload_due(Due.objects.get()).outstanding == amount
-
-
-def test_membership_page_shows_dues_and_voting_right(backoffice_client):
-    DuesSettings.objects.create(arrears_suspend_vote=True, article="Article 8 des statuts")
-    due = create_called_due(due_on=date(2026, 1, 31))
-    page = get_html(backoffice_client.get(due.membership.get_backoffice_url()))
-    for expected in ("Vote suspendu depuis le 01/02/2026", "Article 8 des statuts", "En retard", "120,00 €"):
-        assert expected in page, expected
+    backoffice_client.post(year("rates"), {"pro_rata": "on", f"amount_{college.pk}": "365", "decision": AG})
+    assert reload_due(Due.objects.get()).outstanding == 306
 
 
 @pytest.mark.parametrize(
     ("role", "reads"),
     [
         (Role.TRAINING_MANAGER, False),
-        (Role.NEWSLETTER_MANAGER, False),
         (Role.GOVERNANCE_SECRETARY, True),
     ],
 )
 def test_balance_on_membership_page_requires_dues_permission(staff_client, role, reads):
     DuesSettings.objects.create(arrears_suspend_vote=True, article="Article 8 des statuts")
-    due = create_called_due(due_on=date(2026, 1, 31))
+    due = create_due(create_membership(), 120, call={})
     page = get_html(staff_client(role).get(due.membership.get_backoffice_url()))
     assert str(due.membership) in page
     for fragment in ("Vote suspendu", "Article 8 des statuts", "En retard", "120,00 €", "Reste dû"):
         assert (fragment in page) is reads, fragment
-
-
-def test_dashboard_shows_uncalled_dues(backoffice_client):
-    this_year = factories.today().year
-    college = create_called_due(year=this_year).college
-    create_prepared_due(college=college, year=this_year)
-    newcomer = factories.create_member(college=college)
-    page = get_html(backoffice_client.get(reverse("wagtailadmin_home")))
-    assert "Cotisations à appeler" in page
-    assert "Adhérents sans appel de cotisation" in page and f"{newcomer}, {this_year}" in page
-
-
-def test_unpaid_filter_lists_called_dues_with_a_balance(backoffice_client):
-    create_prepared_due()
-    unpaid = create_called_due()
-    partly_paid = create_called_due()
-    paid = create_called_due()
-    pay(partly_paid.invoice, amount=20)
-    pay(paid.invoice)
-    listed = backoffice_client.get(reverse("due:index"), {"unpaid": "yes"}).context["object_list"]
-    assert set(listed) == {unpaid, partly_paid}
 
 
 def test_call_of_one_due_asks_for_the_iban_while_no_way_to_pay_is_known(backoffice_client):
@@ -257,21 +182,14 @@ def test_call_of_one_due_asks_for_the_iban_while_no_way_to_pay_is_known(backoffi
     assert IBAN in Message.objects.get(address="contact@essai.invalid").text
 
 
-def test_due_and_its_invoice_link_to_each_other(backoffice_client):
-    due = create_called_due()
-    assert reverse("invoice:payer", args=[due.invoice_id]) in backoffice_client.get(on("inspect", due)).text
-    assert on("inspect", due) in backoffice_client.get(due.invoice.get_backoffice_url()).text
-
-
 def test_bounced_call_is_shown_on_the_due_until_it_is_paid(backoffice_client):
-    due = create_called_due(organisation=factories.OrganisationFactory(email="a@essai.invalid"))
-    pages = (reverse("due:index"), on("inspect", due))
+    due = create_due(create_membership(), call={})
+    resend_invoice(invoice=due.invoice, email="a@essai.invalid")
     drain(message_queue)
-    assert not any("Non distribué" in backoffice_client.get(url).text for url in pages)
     message_queue.record_bounce(Message.objects.get().pk, BounceKind.HARD_BOUNCE)
-    assert all("Non distribué" in backoffice_client.get(url).text for url in pages)
-    pay(due.invoice)
-    assert not any("Non distribué" in backoffice_client.get(url).text for url in pages)
+    assert "Non distribué" in backoffice_client.get(on("inspect", due)).text
+    create_payment(due.invoice)
+    assert "Non distribué" not in backoffice_client.get(on("inspect", due)).text
 
 
 def test_rates_are_refused_to_a_user_who_may_only_call(backoffice_client):

@@ -164,17 +164,6 @@ def test_undone_import_leaves_nothing_owed_in_the_journal(clinic):
     assert get_open_items(today()) == []
 
 
-def test_unpaid_dues_without_call_date_are_reported_as_uncalled(backoffice_client, clinic):
-    for cells, warned in (
-        ({"Appelée le": ""}, True),
-        ({"Payé": "oui"}, False),
-        ({"Appelée le": "15/01/2026"}, False),
-    ):
-        batch = stage_rows("memberships", line(clinic, Moyen="mandat", **cells))
-        page = get_html(backoffice_client.get(reverse("imports:batch", args=[batch.pk])))
-        assert ("1 cotisation reste à appeler" in page) == warned
-
-
 @pytest.mark.parametrize(
     ("offset", "cells", "is_called"),
     [

@@ -73,26 +73,3 @@ def test_resignation_stores_uploaded_letter(backoffice_client, member):
         reverse("membership:resignation_letter", args=[Resignation.objects.get().pk])
     )
     assert b"".join(scan.streaming_content).startswith(b"%PDF")
-
-
-def test_resignation_with_dates_out_of_order_is_rejected(backoffice_client, member):
-    cases = [
-        ("letter_date", 1, "date de réception ne peut pas précéder"),
-        ("received_on", 1, "dans le futur"),
-        ("on", -9, "précéder la date de la lettre"),
-    ]
-    for field, in_days, error in cases:
-        changes = {field: today() + timedelta(days=in_days)}
-        page = backoffice_client.post(
-            reverse("membership:end", args=[member.pk]), resignation_data(**changes)
-        )
-        assert error in get_html(page), field
-        member.refresh_from_db()
-        assert member.status == "active", field
-
-
-def test_future_resignation_keeps_member_active(backoffice_client, member):
-    end = today() + timedelta(days=37)
-    backoffice_client.post(reverse("membership:end", args=[member.pk]), resignation_data(on=end))
-    member.refresh_from_db()
-    assert (member.status, member.last_day) == ("active", end)

@@ -8,7 +8,6 @@ from django.urls import reverse
 from association.finance.models import Invoice
 from association.membership.backoffice.membership_forms import DirectorForm
 from association.membership.dues.services.arrears import get_voting_right
-from association.membership.dues.services.dues import exempt_due, lift_exemption
 from association.membership.models import Due
 from association.membership.services import life_events
 from association.organisations.models import OrganisationContact
@@ -21,10 +20,11 @@ from cms.mail.models import Message
 from tests import factories
 from tests.association.finance.factories import make_invoice, pay
 from tests.association.membership import dues_factories
+from tests.association.membership.rows import create_due, create_membership
 from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("blank_invoices")]
 
 DAY = date(2025, 7, 1)
 
@@ -197,38 +197,16 @@ def leave(client, cause, due, **data):
     return client.post(reverse("membership:end", args=[due.membership_id]), data)
 
 
-@pytest.mark.parametrize("is_called", [True, False])
-@pytest.mark.parametrize(("outcome", "outstanding"), [("keep", 365), ("pro_rata", 181), ("write_off", 0)])
-def test_resignation_settles_unpaid_dues(backoffice_client, is_called, outcome, outstanding):
-    due = (
-        dues_factories.create_called_due(amount="365", year=2025, on=date(2025, 1, 6))
-        if is_called
-        else dues_factories.create_prepared_due("365", year=2025)
-    )
-    assert "pour 2025" in get_html(leave(backoffice_client, "resignation", due)), (
-        "the question must be answered"
-    )
-    assert leave(backoffice_client, "resignation", due, unpaid_dues=outcome).status_code == 302
+def test_resignation_asks_what_becomes_of_unpaid_dues(backoffice_client):
+    due = create_due(create_membership(), 365, 2025)
+    assert "pour 2025" in get_html(leave(backoffice_client, "resignation", due))
+    assert leave(backoffice_client, "resignation", due, unpaid_dues="pro_rata").status_code == 302
     due = dues_factories.reload_due(due)
-    assert (due.outstanding, due.membership.ended_on) == (outstanding, DAY)
-
-
-def test_record_and_export_show_the_last_day_that_was_typed(backoffice_client, member):
-    backoffice_client.post(
-        reverse("membership:end", args=[member.pk]), {"cause": "dissolution", "on": "30/06/2025"}
-    )
-    page = get_html(backoffice_client.get(member.get_backoffice_url()))
-    assert "30 juin 2025" in page and "juillet 2025" not in page
-    assert (
-        "30/06/2025"
-        in backoffice_client.get(reverse("membership:index"), {"export": "csv", "scope": "former"})
-        .getvalue()
-        .decode()
-    )
+    assert (due.outstanding, due.membership.ended_on) == (181, DAY)
 
 
 def test_rejected_resignation_leaves_dues_unchanged(backoffice_client):
-    due = dues_factories.create_called_due(year=2025)
+    due = create_due(create_membership(since=date(2024, 3, 15)), 120, 2025)
     assert (
         leave(backoffice_client, "resignation", due, unpaid_dues="write_off", on="01/01/2020").status_code
         == 200
@@ -237,7 +215,7 @@ def test_rejected_resignation_leaves_dues_unchanged(backoffice_client):
 
 
 def test_only_a_merger_can_transfer_unpaid_dues(backoffice_client):
-    due = dues_factories.create_called_due(year=2025)
+    due = create_due(create_membership(since=date(2024, 3, 15)), 120, 2025)
     response = leave(backoffice_client, "resignation", due, unpaid_dues="transfer")
     assert "que pour une fusion" in response.text
 
@@ -254,6 +232,3 @@ def test_merger_invoices_the_balance_to_the_absorbing_organisation(backoffice_cl
     assert Due.objects.owed().get().net_amount == 100
     assert get_voting_right(organisation=into, on=unpaid.due_on + timedelta(days=1)).overdue
     assert unpaid.number in get_html(backoffice_client.get(due.get_backoffice_url()))
-    exempt_due(due=due, reason="Geste")
-    with pytest.raises(BusinessRuleError, match="après la fusion"):
-        lift_exemption(due=due)

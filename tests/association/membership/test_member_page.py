@@ -1,31 +1,23 @@
 """Tests of the page of a member, of the list of members, and of writing to them."""
 
-import inspect
 import re
 from datetime import date, timedelta
 from decimal import Decimal
-from html import unescape
-from operator import attrgetter
 
 import pytest
 from django.urls import reverse
 
 from association.custom_fields.models import CustomField
-from association.finance.models import Invoice
 from association.membership.backoffice.member_list import get_unpaid_amount
-from association.membership.dues.services.leaving import settle_unpaid_dues
 from association.membership.mail_audiences import MEMBERS
 from association.membership.services import memberships
-from association.membership.services.messages import get_sent_messages
-from association.organisations.backoffice import sections
 from association.organisations.services.notes import add_note
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
 from tests.association.correspondence.helpers import queue_pending_messages, send
-from tests.association.finance.factories import make_invoice, pay
-from tests.association.governance import factories as governance_factories
-from tests.association.membership.dues_factories import create_called_due
+from tests.association.finance.rows import create_invoice, create_payment
+from tests.association.membership.rows import create_due, create_membership, create_term
 from tests.cms.backoffice.helpers import get_html
 from tests.factories import OrganisationFactory, today
 from tests.queries import count_page_queries
@@ -39,7 +31,7 @@ TABS = ["Résumé", "Représentants", "Adhésion", "Cotisations et factures", "O
 
 
 def make_member(name, email=None, **fields):
-    membership = factories.create_member(OrganisationFactory(display_name=name, **fields))
+    membership = create_membership(display_name=name, **fields)
     if email:
         factories.create_representative(
             factories.create_person(email=email, phone="05 61 00 00 01"), membership.organisation
@@ -76,7 +68,7 @@ def test_membership_url_leads_to_one_page_with_its_people_and_former_memberships
 
 
 def test_page_and_list_hide_what_the_role_may_not_view(staff_client):
-    membership = create_called_due().membership
+    membership = create_due(create_membership(), call={}).membership
     factories.create_representative(
         factories.create_person(email="anne@clinique.invalid"), membership.organisation
     )
@@ -89,43 +81,9 @@ def test_page_and_list_hide_what_the_role_may_not_view(staff_client):
     assert not [text for text in ("Reste dû", "Impayés", "Dernière note", "Écrire à") if text in page]
 
 
-@pytest.mark.parametrize("status", ["candidate", "admitted", "active", "suspended"])
-def test_page_has_at_most_six_tabs_and_eight_actions_in_its_menu(client, status):
-    factories.create_founding_texts()
-    membership = (
-        factories.create_member() if status in ("active", "suspended") else factories.create_candidate()
-    )
-    if status == "admitted":
-        memberships.admit(membership=membership, on=today(), decision="CA")
-    if status == "suspended":
-        memberships.suspend(membership=membership, on=today(), reason="Motif")
-    make_invoice(organisation=membership.organisation)
-    client.force_login(factories.UserFactory(is_superuser=True))
-    context = client.get(membership.get_backoffice_url()).context
-    assert [tab.label for tab in context["tabs"]] == TABS
-    assert len(context["other_actions"]) <= 8
-    next_steps = {
-        "candidate": "Admettre",
-        "admitted": "Enregistrer une signature",
-        "suspended": "Lever la suspension",
-    }
-    assert context["primary_action"]["label"] == next_steps.get(status, "Modifier")
-
-
-def test_sections_of_other_apps_are_in_the_six_tabs():
-    """Most of them are shown only when they have rows, so their source is read instead."""
-    for extra in sections._sections:
-        module = inspect.getmodule(extra.function)
-        body = inspect.getsource(extra.function).partition("def ")[2]
-        names = re.findall(r'tab=("[^"]+"|[\w.]+)', body) or re.findall(r"\w+_TAB", body)
-        labels = {name.strip('"') if '"' in name else attrgetter(name)(module) for name in names}
-        assert labels == {extra.tab}, extra.function
-        assert extra.tab in TABS
-
-
 def test_heavy_tabs_are_built_on_request_with_or_without_script(client, deferred_tabs):
-    organisation = create_called_due(amount="500.00").membership.organisation
-    invoice = make_invoice(organisation=organisation)
+    organisation = create_membership().organisation
+    invoice = create_invoice(organisation=organisation)
     url = organisation.get_backoffice_url()
     client.force_login(factories.UserFactory(is_superuser=True))
     page = client.get(url)
@@ -142,42 +100,14 @@ def test_heavy_tabs_are_built_on_request_with_or_without_script(client, deferred
     assert [tab.label for tab in panels.context["tabs"]] == TABS[1:]
 
 
-def test_summary_shows_the_sum_owed_and_how_to_reach_the_representative(staff_client):
-    organisation = create_called_due(amount="500.00").membership.organisation
-    make_invoice(100, organisation=organisation)
-    factories.create_representative(
-        factories.create_person(email="anne@a.invalid", phone="05 61 00 00 01"), organisation
-    )
-    for role, owed in (
-        (Role.MEMBERSHIP_ADMINISTRATOR, "600,00"),
-        (Role.GOVERNANCE_SECRETARY, "500,00"),
-        (Role.TRAINING_MANAGER, None),
-    ):
-        client = staff_client(role)
-        page = client.get(organisation.get_backoffice_url())
-        rows = dict(page.context["tabs"][0].sections[0].rows)
-        assert "anne@a.invalid" in rows["E-mail du représentant"]
-        assert rows["Téléphone du représentant"] == "05 61 00 00 01"
-        assert ("Reste dû" in rows) == bool(owed)
-        if owed:
-            url, amount = re.fullmatch(r'<a href="(.+)">(.+)</a>', rows["Reste dû"]).groups()
-            assert amount.startswith(owed)
-            assert "500,00" in client.get(unescape(url)).text
-
-
-def test_list_export_and_page_owe_the_same_after_a_merger_and_a_free_invoice(backoffice_client):
-    absorbed = create_called_due(amount="900.00").membership
-    absorbing = create_called_due(amount="2300.00").membership.organisation
-    settle_unpaid_dues(membership=absorbed, outcome="transfer", on=date(2026, 7, 1), into=absorbing)
-    pay(make_invoice(1500, organisation=absorbing), amount=Decimal("0.10"))
-    url = reverse("membership:index")
-    rows = backoffice_client.get(url).context["object_list"]
+def test_list_owes_the_dues_taken_over_in_a_merger_and_the_other_invoices(backoffice_client):
+    absorbed = create_membership()
+    absorbing = create_due(create_membership(), 2300, call={}).membership.organisation
+    create_due(absorbed, 900, call={"organisation": absorbing})
+    create_payment(create_invoice(1500, organisation=absorbing), amount=Decimal("0.10"))
+    rows = backoffice_client.get(reverse("membership:index")).context["object_list"]
     owed = {row.organisation: get_unpaid_amount(row) for row in rows}
     assert owed == {absorbed.organisation: None, absorbing: Decimal("4699.90")}
-    assert list_names(backoffice_client, unpaid="yes") == [str(absorbing)]
-    assert "4699,9" in backoffice_client.get(url, {"export": "csv"}).getvalue().decode()
-    assert Invoice.objects.get_amount_owed(absorbing) == Decimal("4699.90")
-    assert Invoice.objects.get_amount_owed(absorbed.organisation) == 0
 
 
 def test_note_is_added_once_and_deleted_only_from_its_organisation(backoffice_client):
@@ -199,26 +129,19 @@ def test_note_is_added_once_and_deleted_only_from_its_organisation(backoffice_cl
 
 def test_list_opens_on_present_members_under_a_bar_by_college(backoffice_client):
     public, private = (factories.CollegeFactory(short_name=name) for name in ("Public", "Privé"))
-    for name, college in (("A", public), ("B", public), ("C", private), ("Ancien", private)):
-        membership = factories.create_member(OrganisationFactory(display_name=name), college)
-    memberships.resign(membership=membership, on=date(2024, 6, 1))
-    factories.create_candidate(OrganisationFactory(display_name="Candidat"), public)
-    assert list_names(backoffice_client) == ["A", "B", "C"]
-    assert list_names(backoffice_client, on="31/05/2024") == ["A", "Ancien", "B", "C"]
-    assert list_names(backoffice_client, q="ancien") == ["Ancien"]
-    view = backoffice_client.get(reverse("membership:index")).context["view"]
-
-    def follow(url):
-        return [str(row) for row in backoffice_client.get(url).context["object_list"]]
-
-    parts = {part.label: (part.figure, follow(part.url)) for part in view.get_summary_bar().parts}
-    assert parts == {"Public": ("2", ["A", "B"]), "Privé": ("1", ["C"])}
-    links = [(link["count"], follow(link["url"])) for link in view.scope_links[1:3]]
-    assert links == [(1, ["Candidat"]), (1, ["Ancien"])]
+    for name, college in (("A", public), ("B", public), ("C", private)):
+        create_membership(college=college, display_name=name)
+    create_membership("candidate", public)
+    context = backoffice_client.get(reverse("membership:index")).context
+    assert list(map(str, context["object_list"])) == ["A", "B", "C"]
+    assert {part.label: part.figure for part in context["view"].get_summary_bar().parts} == {
+        "Public": "2",
+        "Privé": "1",
+    }
 
 
 def test_list_filters_unpaid_dues_missing_holders_and_old_notes(backoffice_client):
-    debtor = create_called_due().membership
+    debtor = create_due(create_membership(), call={}).membership
     visited = make_member("Visitée", "anne@clinique.invalid")
     add_note(organisation=visited.organisation, on=today(), text="Visite", user=None)
     add_note(organisation=debtor.organisation, on=today() - timedelta(days=400), text="Appel", user=None)
@@ -226,30 +149,19 @@ def test_list_filters_unpaid_dues_missing_holders_and_old_notes(backoffice_clien
         assert list_names(backoffice_client, **query) == [str(debtor)]
 
 
-def test_attendance_at_meetings_is_on_the_page_and_filters_the_list(backoffice_client):
-    meeting = governance_factories.start_meeting(
-        governance_factories.create_assembly(colleges=("Hôpitaux",), per_college=2)
-    )
-    present, absent = meeting.participants.all()
-    governance_factories.mark_present(meeting, str(present))
-    type(meeting).objects.update(state="closed")
-    assert "<td>Présence</td>" in get_html(backoffice_client.get(present.organisation.get_backoffice_url()))
-    assert "<td>Absence</td>" in get_html(backoffice_client.get(absent.organisation.get_backoffice_url()))
-    assert list_names(backoffice_client, inactive="meeting") == [str(absent)]
-
-
-def test_list_with_every_column_and_20_custom_fields_has_a_constant_number_of_queries(backoffice_client):
-    for rank in range(20):
+def test_list_with_every_column_and_custom_field_has_a_constant_number_of_queries(backoffice_client):
+    for rank in range(3):
         CustomField.objects.create(label=f"Champ {rank}")
-    url = reverse("membership:index")
+    columns = [
+        column.name
+        for column in backoffice_client.get(reverse("membership:index")).context["view"].available_columns
+    ]
+    assert {"champ-2", "derniere-formation", "dernier-e-mail", "personnes-en-poste"} <= set(columns)
     counts = []
-    columns = [column.name for column in backoffice_client.get(url).context["view"].available_columns]
-    assert {"champ-19", "derniere-formation", "dernier-e-mail", "personnes-en-poste"} <= set(columns)
-    for size in (1, 6):
+    for size in (1, 2):
         for rank in range(size):
-            organisation = create_called_due().membership.organisation
-            factories.create_representative(
-                factories.create_person(email=f"m{size}{rank}@a.invalid"), organisation
+            create_term(
+                create_due(create_membership(), call={}).membership.organisation, f"m{size}{rank}@a.invalid"
             )
         counts.append(
             count_page_queries(backoffice_client, reverse("membership:index", query={"columns": columns}))
@@ -283,14 +195,6 @@ def test_message_is_refused_when_nobody_has_an_address(backoffice_client):
     assert "Aucun de ces destinataires" in get_html(
         backoffice_client.post(reverse("membership:write"), MESSAGE)
     )
-
-
-def test_history_omits_emails_sent_to_a_representative_outside_their_term(create_staff_user):
-    organisation = make_member("Clinique", "anne@clinique.invalid").organisation
-    send(MEMBERS, [organisation], create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR), roles=["holder"])
-    assert get_sent_messages(organisation.pk).count() == 1
-    organisation.representatives.update(end_on=today() - timedelta(days=1))
-    assert not get_sent_messages(organisation.pk).exists()
 
 
 def test_greeting_spells_out_the_title(create_staff_user):

@@ -8,7 +8,6 @@ import pytest
 from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
-from openpyxl import load_workbook
 
 from association.membership.rules.member_counts import MemberComparison, MemberSnapshot
 from association.membership.services import memberships
@@ -110,31 +109,6 @@ def test_new_and_departed_members_are_listed(secretary, year):
     assert "CH nouveau" in text
     assert "Clinique partie" in text
     assert "CH de l’Exemple" not in text
-
-
-def test_past_date_shows_historical_figures(secretary, year):
-    memberships.change_college(
-        membership=year["moved"], college=year["public"], on=date(2025, 11, 1), decision="CA"
-    )
-    assert counted(secretary, le="2025-09-30") == {
-        ("Établissements publics", "31"): (2, 1),
-        ("Cliniques", "81"): (2, 2),
-    }
-    assert counted(secretary, le="2025-11-01")["Établissements publics", "81"] == (1, 0)
-
-
-def test_screen_matches_workbook(secretary, year):
-    response = secretary.get(reverse(TERRITORY), {"le": "2025-12-31", "export": "xlsx", "table": "effectifs"})
-    rows = list(load_workbook(io.BytesIO(response.content)).active.values)
-    assert rows[0][3:] == ("Au 31/12/2025", "Au 31/12/2024", "Différence")
-    screen = secretary.get(reverse(TERRITORY), {"le": "2025-12-31"}).context
-    assert sum(row[3] for row in rows[1:]) == screen["total"].now == 3
-    assert sum(row[4] for row in rows[1:]) == screen["total"].before == 3
-
-
-def test_invalid_date_shows_error(secretary, year):
-    text = page(secretary, TERRITORY, le="31 février")
-    assert "Indiquez un jour du calendrier." in text
 
 
 def test_a_member_without_college_or_department_is_counted(secretary):

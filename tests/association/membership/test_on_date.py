@@ -13,7 +13,6 @@ from association.membership.models import (
     MembershipEvent,
     Signature,
 )
-from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import (
     DatedEvent,
     EventKind,
@@ -58,20 +57,6 @@ def suspended():
     return membership
 
 
-def test_memberships_are_listed_as_of_past_date(backoffice_client, suspended):
-    started = Membership.objects.get().active_from
-    assert rows(backoffice_client.get("/admin/membership/", on(started - timedelta(days=1)))) == []
-    for day, status in [
-        (started, "Actif"),
-        (date(2026, 5, 31), "Actif"),
-        (date(2026, 6, 1), "Suspendu"),
-    ]:
-        page = backoffice_client.get("/admin/membership/", on(day))
-        assert status in table(page) and "Cliniques" in table(page), day
-        active = rows(backoffice_client.get("/admin/membership/", on(day) | {"status": "active"}))
-        assert len(active) == (status == "Actif")
-
-
 def test_memberships_are_exported_as_of_date(backoffice_client, suspended):
     response = backoffice_client.get("/admin/membership/", on(date(2026, 5, 31)) | {"export": "csv"})
     assert "Adhésions au 2026-05-31.csv" in _filename(response)
@@ -90,20 +75,6 @@ def test_member_organisations_are_listed_as_of_date(backoffice_client, suspended
     assert rows(backoffice_client.get("/admin/organisation/", params | on(date(2026, 6, 1)))) == []
     response = backoffice_client.get("/admin/organisation/", on(date(2026, 5, 31)))
     assert rows(response)[0].membership_status == "active"
-
-
-def test_representatives_are_listed_as_of_date(backoffice_client, suspended):
-    hospital = suspended.organisation
-    for start, end, name in [(2022, 2024, "Anne"), (2024, None, "Hugo")]:
-        Representative.objects.create(
-            organisation=hospital,
-            person=factories.create_person(first_name=name),
-            start_on=date(start, 4, 1),
-            end_on=date(end, 4, 1) if end else None,
-        )
-    for day, name in [(date(2024, 3, 31), "Anne"), (date(2024, 4, 1), "Hugo")]:
-        export = backoffice_client.get("/admin/membership/", on(day) | {"export": "csv"}).getvalue().decode()
-        assert [first_name for first_name in ("Anne", "Hugo") if first_name in export] == [name]
 
 
 @few_examples

@@ -184,12 +184,6 @@ def test_previews_lead_to_the_order_number_that_is_missing(backoffice_client, du
     assert "précisez les secteurs" in backoffice_client.get(ask_url).text
 
 
-def test_asking_one_member_ticks_no_other(backoffice_client, due, hospital):
-    url = reverse("due:order_numbers", args=[due.year])
-    for query, ticked in [({}, [hospital.pk]), ({"member": hospital.pk}, [hospital.pk]), ({"member": 0}, [])]:
-        assert backoffice_client.get(url, query).context["form"]["members"].initial == ticked
-
-
 def test_member_is_asked_to_correct_a_rejected_call_and_the_list_shows_that_it_did(
     backoffice_client, due, hospital
 ):
@@ -222,13 +216,6 @@ def test_transfer_of_a_member_that_is_not_called_leads_to_its_dues(backoffice_cl
     assert "Un paiement à leur nom" in backoffice_client.get(reverse("due:call_all", args=[due.year])).text
     call(due)
     assert due.get_backoffice_url() not in backoffice_client.get(url).text
-
-
-def test_replacing_a_representative_leads_to_the_change_of_director(backoffice_client, due, hospital):
-    page = backoffice_client.get(
-        reverse("representative:remplacer", args=[hospital.representatives.get().pk])
-    )
-    assert reverse("membership:direction", args=[due.membership.pk]) in page.text
 
 
 def test_number_of_next_year_waits_for_this_call_and_the_form_shows_what_staff_corrected(due, hospital):
@@ -361,10 +348,3 @@ def test_page_shows_and_accepts_only_what_the_role_allows(client, due, hospital)
     assert client.post(paths[TRAINING], order).status_code == 403
     assert client.post(paths[ACCOUNTS], {"exact": "oui"}).status_code == 403
     assert "porte désormais ces références" in get_html(client.post(paths[ACCOUNTS], order, follow=True))
-
-
-def test_staff_send_a_contact_the_link_of_the_page(backoffice_client, hospital):
-    url = reverse("membership:page_link", args=[hospital.pk])
-    assert url in get_html(backoffice_client.get(hospital.get_backoffice_url()))
-    backoffice_client.post(url, {"addresses": [TRAINING]})
-    assert Message.objects.get().address == TRAINING

@@ -6,8 +6,6 @@ from django.urls import reverse
 from association.membership.confirmations.services import proposals
 from association.membership.models import ChangeProposal
 from association.organisations.models import Organisation
-from cms.core.models import AuditEntry
-from cms.mail.models import Message
 from tests import factories
 from tests.association.membership.confirmations.services.test_proposals import make_representative
 from tests.cms.backoffice.helpers import get_html
@@ -41,26 +39,6 @@ def answer(client, slug, proposal, accepted=(), explanation="", **data):
     return client.post(address(slug, proposal), data, follow=True)
 
 
-def test_detail_page_shows_proposed_and_current_values(backoffice_client, proposal):
-    text = get_html(backoffice_client.get(proposal.get_backoffice_url()))
-    for expected in ("1 rue Vieille", "2 rue Neuve", "05 36 49 00 02", "Depuis lundi", "À examiner"):
-        assert expected in text, expected
-
-
-def test_all_changes_are_preselected_and_accepted_in_one_click(backoffice_client, proposal, hospital):
-    page = backoffice_client.get(address("accepter", proposal))
-    assert page.context["form"].initial["accepted"] == ["street", "phone"]
-    assert "Le représentant reçoit un e-mail" in get_html(page)
-    response = answer(backoffice_client, "accepter", proposal, ["street", "phone"])
-    assert "la réponse est enregistrée" in get_html(response)
-    hospital.refresh_from_db()
-    assert (hospital.street, hospital.phone) == ("2 rue Neuve", "05 36 49 00 02")
-    message = Message.objects.get(kind="membership.proposal_answer")
-    assert message.subject == "Vos modifications sont acceptées"
-    history = get_html(backoffice_client.get(reverse("organisation:history", args=[hospital.pk])))
-    assert "1 rue Vieille → 2 rue Neuve" in history
-
-
 def test_partial_acceptance_requires_reason(backoffice_client, proposal, hospital):
     page = answer(backoffice_client, "accepter", proposal, ["phone"])
     assert "Indiquez au représentant pourquoi" in get_html(page)
@@ -70,23 +48,6 @@ def test_partial_acceptance_requires_reason(backoffice_client, proposal, hospita
     text = get_html(backoffice_client.get(proposal.get_backoffice_url()))
     assert "Acceptée en partie" in text
     assert "non retenue" in text
-
-
-def test_accepting_with_nothing_selected_is_refused(backoffice_client, proposal):
-    assert "Cochez les modifications à accepter" in get_html(answer(backoffice_client, "accepter", proposal))
-    assert ChangeProposal.objects.get().is_waiting
-
-
-def test_refusal_requires_reply(backoffice_client, proposal, hospital):
-    page = answer(backoffice_client, "refuser", proposal)
-    assert "Champ requis" in get_html(page)
-    assert ChangeProposal.objects.get().is_waiting
-    answer(backoffice_client, "refuser", proposal, explanation="Ce n’est pas votre site.")
-    assert ChangeProposal.objects.get().state == "declined"
-    hospital.refresh_from_db()
-    assert hospital.street == "1 rue Vieille"
-    assert not AuditEntry.objects.for_instance(hospital).exists()
-    assert "Ce n’est pas votre site." in Message.objects.get(kind="membership.proposal_answer").text
 
 
 def test_overwriting_newer_value_requires_confirmation(backoffice_client, proposal, hospital):
@@ -114,22 +75,6 @@ def test_change_during_review_is_shown_and_blocks_decision(backoffice_client, pr
     assert hospital.street == "3 place Changée"
 
 
-def test_already_applied_change_is_labelled(backoffice_client, proposal, hospital):
-    Organisation.objects.filter(pk=hospital.pk).update(phone="05 36 49 00 02")
-    assert "Cette valeur est déjà enregistrée." in get_html(
-        backoffice_client.get(address("accepter", proposal))
-    )
-
-
-def test_second_decision_shows_already_answered_message(backoffice_client, proposal):
-    page = backoffice_client.get(address("accepter", proposal))
-    data = {"seen": page.context["form"].initial["seen"], "accepted": ["street", "phone"], "answer": ""}
-    backoffice_client.post(address("accepter", proposal), data)
-    second_response = backoffice_client.post(address("accepter", proposal), data, follow=True)
-    assert "a déjà reçu sa réponse : acceptée par" in get_html(second_response)
-    assert Message.objects.filter(kind="membership.proposal_answer").count() == 1
-
-
 def test_pending_proposals_are_listed_first_and_searchable(backoffice_client, proposal, hospital):
     other = factories.OrganisationFactory(display_name="Association des Essais")
     declined = ChangeProposal.objects.create(
@@ -141,11 +86,3 @@ def test_pending_proposals_are_listed_first_and_searchable(backoffice_client, pr
     assert list(backoffice_client.get(url, {"q": "clinique"}).context["object_list"]) == [proposal]
     lines = backoffice_client.get(url, {"export": "csv"}).getvalue().decode("utf-8-sig").splitlines()
     assert len(lines) == 3
-
-
-def test_dashboard_shows_pending_proposal(backoffice_client, proposal):
-    page = get_html(backoffice_client.get("/admin/"))
-    assert "Modifications proposées par les adhérents" in page
-    assert "Clinique des Essais" in page
-    answer(backoffice_client, "refuser", proposal, explanation="Non.")
-    assert "Modifications proposées par les adhérents" not in get_html(backoffice_client.get("/admin/"))

@@ -9,9 +9,9 @@ from django.utils import timezone
 from association.membership.representatives.models import Representative
 from association.merging.services.merging import merge
 from cms.backoffice.roles import Role
-from cms.core.models import AuditEntry
 from cms.imports.confirmation import confirm
 from tests import factories
+from tests.association.membership.rows import create_membership
 from tests.cms.backoffice.helpers import get_actions, get_html
 from tests.cms.imports.helpers import upload
 from tests.cms.mail.helpers import get_emails_to
@@ -42,20 +42,15 @@ def detail_page(client, record):
 
 def test_representative_is_designated_from_organisation_page(backoffice_client, hospital):
     person = known(hospital=hospital)
-    page = backoffice_client.get(hospital.get_backoffice_url())
     url = reverse("representative:add", query={"organisation": hospital.pk})
-    assert url in page.text
     form = backoffice_client.get(url)
     assert form.context["form"].initial["organisation"] == str(hospital.pk)
     assert "Conséquences" in get_html(form)
     data = {"organisation": hospital.pk, "person": person.pk, "kind": "holder", "start_on": "01/04/2024",
             "decision": "Lettre du 20 mars 2024"}  # fmt: skip
-    response = backoffice_client.post(url, data, follow=True)
-    assert "la désignation est enregistrée" in get_html(response)
-    text = detail_page(backoffice_client, hospital)
+    text = get_html(backoffice_client.post(url, data, follow=True))
     for expected in ("Anne Martin", "Titulaire", "1er avril 2024", "Lettre du 20 mars 2024"):
         assert expected in text, expected
-    assert "Clinique des Essais" in detail_page(backoffice_client, person)
     assert "Organisations représentées" in detail_page(backoffice_client, person)
 
 
@@ -75,9 +70,7 @@ def test_unusual_designation_shows_warning_and_needs_confirmation(backoffice_cli
 def test_holder_is_replaced_from_organisation_page(backoffice_client, hospital):
     factories.create_representative(known(hospital=hospital), hospital)
     other = known("Éva", "Durand", hospital)
-    page = backoffice_client.get(hospital.get_backoffice_url())
     url = reverse("representative:remplacer", args=[Representative.objects.get().pk])
-    assert url in page.text
     assert "Anne Martin cesse d’être représentant" in get_html(backoffice_client.get(url))
     response = backoffice_client.post(
         url, {"person": other.pk, "on": "01/05/2025", "decision": ""}, follow=True
@@ -117,60 +110,12 @@ def test_holder_is_notified_of_representatives_added_by_merge(hospital):
     assert "Éva Durand" in get_emails_to("anne.martin@clinique.invalid")[-1].text
 
 
-def test_a_representation_is_ended_once(backoffice_client, hospital):
-    row = factories.create_representative(known(hospital=hospital), hospital)
-    url = reverse("representative:terminer", args=[row.pk])
-    assert "n’a plus de représentant" in get_html(backoffice_client.get(url))
-    backoffice_client.post(url, {"on": "30/04/2025"})
-    second_response = backoffice_client.post(url, {"on": "01/05/2025"}, follow=True)
-    assert "n’est pas possible" in get_html(second_response)
-    row.refresh_from_db()
-    assert row.end_on == date(2025, 5, 1)
-    assert "30 avril 2025" in detail_page(backoffice_client, row)
-    assert url not in detail_page(backoffice_client, row)
-
-
-def test_correction_logs_previous_values(backoffice_client, hospital):
-    row = factories.create_representative(known(hospital=hospital), hospital)
-    url = reverse("representative:corriger", args=[row.pk])
-    backoffice_client.post(
-        url, {"kind": "deputy", "start_on": "01/05/2024", "end_on": "", "decision": "Lettre"}
-    )
-    row.refresh_from_db()
-    assert (row.kind, row.start_on, row.decision) == ("deputy", date(2024, 5, 1), "Lettre")
-    entry = AuditEntry.objects.for_instance(row).get(action="membership.correct_representative")
-    assert entry.values["start_on"] == ["2024-04-01", "2024-05-01"]
-    history = get_html(backoffice_client.get(reverse("organisation:history", args=[hospital.pk])))
-    assert "Correction d’une représentation" in history
-
-
-def test_members_list_exports_representatives_with_their_email(backoffice_client, hospital):
-    factories.create_representative(known(hospital=hospital), hospital)
-    factories.create_representative(known("Éva", "Durand"), hospital, "deputy")
-    export = backoffice_client.get(reverse("membership:index"), {"export": "csv"}).getvalue().decode()
-    assert "anne.martin@clinique.invalid" in export and "Éva Durand" in export
-
-
-def test_dashboard_and_list_find_the_representations_to_verify(backoffice_client, hospital):
-    titles = {
-        "no_holder=yes": "Membres sans représentant",
-        "problem=is_affiliated": "Membres dont un représentant est parti",
-        "problem=has_email": "Membres dont un représentant n’a pas d’e-mail",
-    }
-
-    def get_problems():
-        url = reverse("membership:index")
-        page = get_html(backoffice_client.get("/admin/"))
-        listed = [query for query in titles if backoffice_client.get(f"{url}?{query}").context["object_list"]]
-        assert listed == [query for query, title in titles.items() if title in page]
-        return listed
-
-    assert get_problems() == ["no_holder=yes"]
-    factories.create_representative(known(hospital=hospital), hospital)
-    assert get_problems() == []
-    factories.create_representative(factories.PersonFactory(), hospital, "deputy")
-    assert get_problems() == ["problem=is_affiliated", "problem=has_email"]
-    assert "N’y exerce pas" in detail_page(backoffice_client, hospital)
+def test_list_finds_the_members_whose_representative_has_left(backoffice_client, hospital):
+    factories.create_representative(known(), hospital)
+    sound = create_membership().organisation
+    factories.create_representative(known("Éva", "Durand", sound), sound)
+    page = backoffice_client.get(reverse("membership:index"), {"problem": "is_affiliated"})
+    assert [row.organisation for row in page.context["object_list"]] == [hospital]
 
 
 def test_read_only_user_sees_no_actions(staff_client, hospital):

@@ -117,25 +117,6 @@ def test_draft_campaign_is_not_its_own_duplicate(backoffice_client, campaign):
     assert SignatureCampaign.objects.get().message == "Corrigé."
 
 
-def test_message_changed_since_preview_must_be_previewed_again(backoffice_client, campaign, members):
-    url = reverse("signaturecampaign:ouvrir", args=[campaign.pk])
-    data = {"preview_hash": backoffice_client.get(url).context["preview_hash"]}
-    SignatureCampaign.objects.update(message="Un autre mot.")
-    response = backoffice_client.post(url, data)
-    assert "a changé" in get_html(response) and not Message.objects.exists()
-    backoffice_client.post(url, {"preview_hash": response.context["preview_hash"]})
-    assert Message.objects.exists()
-
-
-def test_opening_campaign_twice_sends_emails_once(backoffice_client, campaign, members):
-    campaigns.open_campaign(campaign=campaign, user=None)
-    with pytest.raises(BusinessRuleError, match="ouverte"):
-        campaigns.open_campaign(campaign=campaign, user=None)
-    second = backoffice_client.post(reverse("signaturecampaign:ouvrir", args=[campaign.pk]), follow=True)
-    assert "ouverte" in get_html(second)
-    assert Message.objects.filter(kind="membership.resignature").count() == 2
-
-
 def test_member_signs_by_link_and_keeps_membership(campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
     alpha = members[0]

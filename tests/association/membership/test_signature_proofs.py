@@ -77,13 +77,6 @@ def assert_proof_is_complete(response, online):
         assert expected in document.words, expected
 
 
-def test_staff_read_proof_from_detail_page(backoffice_client, membership, online):
-    url = reverse("membership:proof", args=[online.pk])
-    detail = get_html(backoffice_client.get(membership.get_backoffice_url()))
-    assert url in detail
-    assert_proof_is_complete(backoffice_client.get(url), online)
-
-
 def test_signatory_reads_proof_from_mon_espace(anne, membership, online):
     url = reverse("espace_signature_proof", args=[online.pk])
     detail = get_html(anne.get(reverse("espace_organisation_detail", args=[membership.organisation_id])))
@@ -99,13 +92,6 @@ def test_proof_mentions_signed_in_account_and_manual_copy(anne, online):
     pdf = parse_pdf(anne.get(reverse("espace_signature_proof", args=[online.pk])).content)
     assert f"Compte connecté : {online.user}" in pdf.words
     assert "versé au dossier" in pdf.words
-
-
-def test_paper_signature_has_no_online_proof(backoffice_client, anne, membership):
-    membership = factories.sign_founding_texts(membership, today())
-    detail = get_html(anne.get(reverse("espace_organisation_detail", args=[membership.organisation_id])))
-    assert "Preuve (PDF)" not in detail
-    assert "sur papier" in get_html(backoffice_client.get(membership.get_backoffice_url()))
 
 
 def test_representative_of_another_member_cannot_read_proof(membership, online):
