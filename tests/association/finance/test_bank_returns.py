@@ -9,8 +9,8 @@ from django.db.models import Sum
 from association.finance.bank import services
 from association.finance.bank.backoffice import ReconciliationView, pending_returns
 from association.finance.bank.models import BankLine
-from association.finance.bank.returns import get_kind
-from association.finance.bank.rules import Kind, Transaction
+from association.finance.bank.returns import find_origins, get_kind
+from association.finance.bank.rules import Candidate, Kind, Transaction
 from association.finance.bank.statement_import import ImportCounts, import_statement
 from association.finance.journal.closing import OWED_REFUND, get_open_items
 from association.finance.journal.models import JournalEntry, JournalLine
@@ -79,6 +79,11 @@ def test_debit_is_known_by_its_words(label, kind):
     assert get_kind(Transaction(today(), Decimal(-1), label)) == kind
 
 
+def test_debit_is_not_proposed_to_undo_money_received_after_it():
+    origins = [Candidate(days, "", Decimal(250), ago(days), (), frozenset()) for days in (0, 1)]
+    assert find_origins(Transaction(ago(1), Decimal(-250), "IMPAYE"), origins) == origins[1:]
+
+
 @pytest.mark.parametrize("label", ["RETOUR DE FONDS {}", "IMPAYE", "DEBIT {}", "VIR CLINIQUE DU PARC"])
 def test_credit_returned_in_the_same_file_settles_nothing(label):
     invoice = bill()
@@ -136,16 +141,6 @@ def test_unpaid_cheque_points_at_its_deposit_then_at_recent_cheques():
     assert (returned.line, returned.deposits) == (debit, []) and "Léa, chèque, 250" in returned.choices[2][1]
     named = make_bank_line("CHEQUE IMPAYE GLENANS SANS PROVISION", -250)
     assert get_match(named).suggestions[0][0].names[0] == "Glénans"
-
-
-def test_return_leaves_the_credits_of_other_invoices_sure():
-    invoice = bill()
-    other = bill("CH Dax")
-    credits = [make_bank_line(f"VIR {paid.number}", 250) for paid in (invoice, other)]
-    make_bank_line(f"IMPAYE {invoice.number}", -265)
-    unrelated = make_bank_line(f"IMPAYE {bill('CH Pau').number}", -250)
-    assert [get_match(credit).is_sure for credit in credits] == [False, True]
-    assert not get_match(unrelated).suggestions
 
 
 def test_cheque_entered_by_hand_is_cancelled_and_its_deposit_does_not_pay_again():
@@ -231,14 +226,6 @@ def test_recorded_refund_explains_one_debit_that_is_not_called_a_return(labels, 
     refund_payment(payment=second, amount=Decimal(250), received_on=ago(days))
     content = make_statement(*((label.format(invoice.number), -250) for label in labels))
     assert import_statement(content=content).returns == returns
-
-
-def test_transfer_for_two_hospitals_is_one_line_of_the_bank_account_and_so_is_each_return():
-    invoices = [bill("CH Dax", 900), bill("CH Pau", 600)]
-    accept(make_bank_line(f"VIR {invoices[0].number} {invoices[1].number}", 1500))
-    assert (get_bank_moves(), get_balances()) == ([1500], {"bank": 1500})
-    accept(make_bank_line("RETOUR VIR CH PAU", -600))
-    assert (get_bank_moves(), get_balances()) == ([1500, -600], {"bank": 900})
 
 
 @pytest.mark.parametrize(

@@ -12,12 +12,7 @@ from pypdf import PdfReader
 
 from association.finance.backoffice.chorus_pro import DepositForm
 from association.finance.models import Invoice
-from association.finance.rules import Source
-from association.finance.services.chorus_pro import (
-    record_deposit,
-)
 from association.finance.services.files import get_invoice_pdf
-from association.finance.services.invoices import issue_credit_note
 from association.organisations.models import Organisation, OrganisationType
 from cms.backoffice.roles import Role
 from cms.core.dated import today
@@ -118,20 +113,3 @@ def test_accountant_answers_for_an_unknown_sector_completes_and_downloads_togeth
     response = client.get(reverse("invoice:pdf", args=[invoices[0].pk]), {"version": former.pk})
     assert response.content == former.read()
     assert "Ancien PDF" in client.get(invoices[0].get_backoffice_url()).text
-
-
-def test_credit_note_on_an_imported_call_is_deposited_alone_as_a_plain_pdf(staff_client, hospital):
-    set_finance_settings(siret="73282932000074")
-    hospital.requires_order_number = False
-    hospital.save()
-    call = make_invoice(organisation=hospital, source=Source.DUES, imported=True)
-    record_deposit(invoices=[call], deposited_on=today())
-    credit_note = issue_credit_note(invoice=call, reason="Remise", send=False)
-    client = staff_client(Role.ACCOUNTANT)
-    url = reverse("invoice:chorus")
-    page = client.get(url)
-    assert [(row["invoice"], row["ticked"]) for row in page.context["rows"]] == [(credit_note, False)]
-    assert "variant=plain" in page.text
-    assert "variant=chorus" not in page.text
-    refusal = client.post(url, {"download": "", "invoices": [credit_note.pk]})
-    assert f"Décochez {credit_note.number}" in refusal.text

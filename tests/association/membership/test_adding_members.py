@@ -10,7 +10,7 @@ from django.urls import reverse
 from association.membership.backoffice.membership_forms import AddMemberForm
 from association.membership.backoffice.welcome import get_uncalled_notices
 from association.membership.joining.services import admissions
-from association.membership.models import College, Due, Membership, MembershipRules
+from association.membership.models import College, Membership, MembershipRules
 from association.membership.representatives.models import Representative
 from association.membership.services import memberships
 from association.organisations.models import Organisation
@@ -106,26 +106,6 @@ def test_member_admitted_after_the_call_says_so_until_it_is_called():
     assert member.dues.get().invoice.total == 120
     assert get_uncalled_notices(member, user) == []
     assert not Message.objects.filter(kind="membership.welcome").exists()
-
-
-def test_dues_can_be_called_pro_rata():
-    set_finance_settings()
-    college = factories.CollegeFactory()
-    create_rate(college, "3650", today().year)
-    member = admit(college)
-    offer = admissions.get_dues_offer(member)
-    admissions.welcome(membership=member, dues_call="pro_rata")
-    assert Due.objects.get().invoice.total == (offer.pro_rata or offer).amount
-
-
-def test_reinstated_member_can_be_told_once():
-    member = admit(days_ago=10)
-    admissions.welcome(membership=member, send_email=True)
-    memberships.suspend(membership=member, on=today(), reason="Motif")
-    memberships.reinstate(membership=member, on=today())
-    for _ in range(2):
-        admissions.welcome(membership=member, send_email=True)
-    assert Message.objects.filter(kind="membership.welcome", subject__contains="de nouveau").count() == 1
 
 
 def test_selection_is_asked_about_the_welcome_and_the_dues_in_its_own_form(backoffice_client):

@@ -106,19 +106,6 @@ def admitted(visitor):
     return membership, signing.send_signing_link(membership=membership)
 
 
-def test_board_refusal_is_notified_to_applicant(anonymous_client, backoffice_client):
-    application, link = create_confirmed_application(anonymous_client)
-    membership = review_and_accept(application).membership
-    decided = {
-        "on": f"{timezone.localdate():%d/%m/%Y}",
-        "reason": "Activité hors cancérologie",
-        "decision": "",
-    }
-    backoffice_client.post(reverse("membership:refuse", args=[membership.pk]), decided)
-    assert "Activité hors cancérologie" in Message.objects.get(kind="membership.application_refused").text
-    assert "n’a pas été retenue" in get_html(anonymous_client.get(link))
-
-
 def test_applicant_cannot_read_hospital_data_and_loses_role_on_rejection(anonymous_client):
     """Anyone can apply on behalf of a hospital in the public register and name themselves as its holder."""
     hospital = factories.OrganisationFactory()

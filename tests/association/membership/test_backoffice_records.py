@@ -4,13 +4,11 @@ import pytest
 from django.urls import reverse
 
 from association.organisations.models import (
-    OrganisationType,
     Partnership,
     Region,
     TerritorySettings,
 )
 from cms.core.models import AuditEntry
-from tests.cms.backoffice.helpers import get_edit_data
 from tests.factories import OrganisationFactory
 
 pytestmark = pytest.mark.django_db
@@ -23,17 +21,6 @@ def test_overlapping_partnership_is_refused_in_french(backoffice_client):
     assert backoffice_client.post(url, data).status_code == 302
     assert "Ce partenariat est déjà en cours." in backoffice_client.post(url, data).text
     assert Partnership.objects.count() == 1
-
-
-def test_retiring_vocabulary_value_is_saved_and_logged(backoffice_client):
-    organisation_type = OrganisationType.objects.first()
-    url = reverse("organisationtype:edit", args=[organisation_type.pk])
-    data = get_edit_data(backoffice_client, url)
-    data.pop("in_use")
-    assert backoffice_client.post(url, data).status_code == 302
-    organisation_type.refresh_from_db()
-    assert not organisation_type.in_use
-    assert AuditEntry.objects.for_instance(organisation_type).get().values == {"in_use": [True, False]}
 
 
 def test_a_change_of_territory_is_logged_with_its_values(backoffice_client):

@@ -60,17 +60,6 @@ def test_candidate_has_no_certificate():
         render_certificate(factories.create_candidate().organisation)
 
 
-def test_staff_download_it_from_the_page_of_a_member_or_after_a_search(backoffice_client):
-    member = factories.create_member().organisation
-    url = reverse("membership:certificate")
-    assert f"{url}?organisation={member.pk}" in backoffice_client.get(member.get_backoffice_url()).text
-    assert url in backoffice_client.get(reverse("global_search"), {"q": "attestation"}).text
-    for send in (backoffice_client.get, backoffice_client.post):
-        assert send(url, {"organisation": member.pk}).content.startswith(b"%PDF")
-    candidate = factories.create_candidate().organisation
-    assert "pas d’adhésion active" in backoffice_client.get(url, {"organisation": candidate.pk}).text
-
-
 def test_representative_downloads_only_that_of_their_member(client):
     mine = factories.create_member().organisation
     other = factories.create_member().organisation

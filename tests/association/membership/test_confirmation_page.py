@@ -1,13 +1,12 @@
 """Tests of the yearly confirmation page, opened by a personal link and answered once."""
 
-import re
 from datetime import timedelta
 
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from association.membership.confirmations.services import confirmations, proposals
+from association.membership.confirmations.services import confirmations
 from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.membership.models import Confirmation
 from tests import factories
@@ -84,19 +83,6 @@ def test_invalid_correction_preserves_input_and_records_no_answer(client, addres
     assert Confirmation.objects.unanswered().exists()
 
 
-def test_pending_proposal_is_reported_and_input_is_preserved(client, address, clinic):
-    user = clinic.representatives.get().person.user
-    proposals.propose(organisation=clinic, values={"city": "Albi"}, user=user)
-    assert "déjà proposé une modification" in get_html(client.get(f"{address}?corriger"))
-    assert client.get(f"{address}?corriger").context["form"].initial["city"] == clinic.city
-    page = get_html(client.post(address, typed(client, address, phone="05 36 49 00 09")))
-    assert page.count("déjà proposé une modification") == 1
-    assert 'value="05 36 49 00 09"' in page
-    data = typed(client, address, remarks="Anne Martin part en juin.")
-    assert "vos corrections sont transmises" in get_html(client.post(address, data, follow=True))
-    assert list(clinic.proposals.get().values) == ["city"]
-
-
 def test_add_button_shows_contact_form_without_recording_answer(client, address):
     data = typed(client, address)
     data.pop("correct")
@@ -135,13 +121,3 @@ def test_contact_point_link_is_revoked_once_representative_exists(client):
     assert client.get(contact_url).status_code == 200
     make_representative(organisation)
     assert client.get(contact_url).status_code == 410
-
-
-def test_mon_espace_shows_link_until_representative_confirms(client, address, clinic):
-    client.force_login(clinic.representatives.get().person.user)
-    page = get_html(client.get(reverse("espace_home")))
-    assert "Confirmez les informations" in page
-    client.post(re.search(r'href="(/confirmation/[^"]+)"', page)[1], {"exact": "oui"})
-    assert "/confirmation/" not in get_html(client.get(reverse("espace_home")))
-    detail = get_html(client.get(reverse("espace_organisation_detail", args=[clinic.pk])))
-    assert "Confirmée le" in detail

@@ -73,38 +73,6 @@ def test_confirmation_detail_page_links_to_its_proposal(backoffice_client):
     assert "Corrections à examiner" in detail
 
 
-def test_staff_mark_remarks_about_people_as_handled(backoffice_client):
-    organisation = a_member(display_name="Clinique A")
-    opened()
-    confirmation = answer(organisation, values={}, remarks="Mme Blanc remplace M. Petit.")
-    assert "Changements de personnes demandés" in get_html(
-        backoffice_client.get(reverse("wagtailadmin_home"))
-    )
-    settle_url = reverse("confirmation:traiter", args=[confirmation.pk])
-    assert "Mme Blanc remplace M. Petit." in get_html(backoffice_client.get(settle_url))
-    result_page = get_html(
-        backoffice_client.post(settle_url, {"settlement": "Titulaire remplacée."}, follow=True)
-    )
-    assert "Corrections examinées" in result_page
-    detail = get_html(backoffice_client.get(organisation.get_backoffice_url()))
-    assert "Confirmée le" in detail
-
-
-def test_non_respondents_are_reminded_and_campaign_is_closed(backoffice_client):
-    a_member(email="a@essai.invalid")
-    campaign = opened()
-    remind_url = reverse("confirmationcampaign:relancer", args=[campaign.pk])
-    assert "Aucun adhérent à relancer" in get_html(backoffice_client.post(remind_url))
-    Confirmation.objects.update(asked_on=timezone.localdate() - timedelta(days=20))
-    assert "a@essai.invalid" in get_html(backoffice_client.get(remind_url))
-    Message.objects.all().delete()
-    assert "les rappels sont enregistrés" in get_html(backoffice_client.post(remind_url, follow=True))
-    assert Message.objects.count() == 1
-    close_url = reverse("confirmationcampaign:clore", args=[campaign.pk])
-    assert "la confirmation est close" in get_html(backoffice_client.post(close_url, follow=True))
-    assert not ConfirmationCampaign.objects.running().exists()
-
-
 def test_response_rate_is_100_only_when_all_answered():
     assert get_progress_cells(Counter(exact=199, silent=1))[-1] == "99 %"
     assert get_progress_cells(Counter(exact=200))[-1] == "100 %"

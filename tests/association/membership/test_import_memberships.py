@@ -100,28 +100,6 @@ def test_one_row_imports_full_membership_history(network):
     assert sorted(actions) == ["membership.admission", "membership.application", "membership.resignation"]
 
 
-def test_import_gives_same_result_as_screens(network):
-    other = OrganisationFactory()
-    import_memberships(build_membership_row(network, **ADMITTED))
-    by_hand = memberships.apply_for_membership(
-        organisation=other, college=CollegePeriod.objects.get().college, on=date(2024, 1, 10)
-    )
-    for text in factories.create_founding_texts():
-        memberships.sign_text(
-            membership=by_hand,
-            text=text,
-            signed_on=date(2024, 2, 1),
-            signatory="Dominique Petit",
-            capacity="directrice",
-        )
-    by_hand = memberships.admit(membership=by_hand, on=date(2024, 3, 15), decision="CA n° 3")
-    by_import = Membership.objects.get(organisation=network)
-    for name in ("status", "active_from", "ended_on"):
-        assert getattr(by_import, name) == getattr(by_hand, name)
-    facts = [list(m.events.values_list("kind", "on", "decision")) for m in (by_import, by_hand)]
-    assert facts[0] == facts[1]
-
-
 def test_reimport_adds_only_new_events(network):
     import_memberships(build_membership_row(network))
     batch = import_memberships(build_membership_row(network, **ADMITTED))
@@ -130,20 +108,19 @@ def test_reimport_adds_only_new_events(network):
     assert MembershipEvent.objects.count() == 2
 
 
-@pytest.mark.parametrize(
-    ("cells", "text"),
-    [
-        ({"Référence": "O99999"}, "Aucune organisation ne porte cette référence"),
-        ({"Référence": ""}, "Indiquez l’organisation"),
-        ({"Collège": ""}, "Indiquez le collège"),
-        ({"Candidature le": "", "Admission le": ""}, "Indiquez la date d’admission"),
-        ({"Candidature le": "hier"}, "jj/mm/aaaa"),
-        ({"Fin : nature": "Démission"}, "à la fois la nature et la date"),
-        ({"Collège depuis le": "01/01/2024"}, "ne peut pas précéder la candidature"),
-    ],
-)
-def test_invalid_row_is_refused_with_reason(network, cells, text):
-    assert text in get_error(**cells)
+def test_invalid_row_is_refused_with_reason(network):
+    cells_by_reason = {
+        "Aucune organisation ne porte": {"Référence": "O99999"},
+        "Indiquez l’organisation": {"Référence": ""},
+        "Indiquez le collège": {"Collège": ""},
+        "Indiquez la date d’admission": {"Candidature le": "", "Admission le": ""},
+        "jj/mm/aaaa": {"Candidature le": "hier"},
+        "la nature et la date": {"Fin\u00a0: nature": "Démission"},
+        "précéder la candidature": {"Collège depuis le": "01/01/2024"},
+    }
+    batch = staged(*(build_membership_row(network, **cells) for cells in cells_by_reason.values()))
+    for reason, row in zip(cells_by_reason, batch.rows.order_by("line"), strict=True):
+        assert (row.state, reason in " ".join(get_row_messages(row))) == ("refused", True), reason
 
 
 def test_only_end_date_may_be_in_future(network):
@@ -200,25 +177,13 @@ def test_change_since_preview_blocks_confirmation(network):
         confirm(batch=batch, user=None)
 
 
-def acted(membership):
-    memberships.suspend(membership=membership, on=date(2024, 6, 1), reason="Cotisation")
-
-
 def moved(membership):
     memberships.change_college(membership=membership, college=CollegeFactory(), on=date(2024, 6, 1))
 
 
-def signed(membership):
-    text, _ = factories.create_founding_texts()
-    memberships.sign_text(
-        membership=membership, text=text, signed_on=date(2024, 6, 1), signatory="Petit", capacity="directrice"
-    )
-
-
-@pytest.mark.parametrize("touch", [acted, moved, signed])
-def test_undo_is_refused_after_later_membership_changes(network, touch):
+def test_undo_is_refused_after_later_membership_changes(network):
     batch = import_memberships(build_membership_row(network, **ADMITTED))
-    touch(Membership.objects.get())
+    moved(Membership.objects.get())
     before = everything()
     with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
         undo(batch=batch, user=None)

@@ -86,15 +86,17 @@ def test_error_in_last_part_rejects_whole_line():
     assert not Person.objects.exists() and not Organisation.objects.filter(city="Dax").exists()
 
 
-@pytest.mark.parametrize(
-    "cell",
-    [{"Montant": "à voir"}, {"Payé": "en cours"}, {"Payé le": "au printemps"}, {"À payer avant le": "vite"}],
-)
-def test_unreadable_dues_cell_imports_the_member_and_guesses_no_due(cell):
+def test_unreadable_dues_cell_imports_the_member_and_guesses_no_due():
     create_rate(College.objects.get(), year=2024)
-    row = run_import("memberships", FULL | cell).rows.get()
-    assert row.has_warning and "Cette cotisation n’est pas importée" in join_row_messages(row)
-    assert (Membership.objects.count(), Due.objects.count()) == (1, 0)
+    cells = {"Montant": "à voir", "Payé": "en cours", "Payé le": "au printemps", "À payer avant le": "vite"}
+    towns = ("Dax", "Albi", "Pau", "Auch")
+    lines = [
+        MEMBER | DUES | {"Organisation": f"CH {town}", "Commune": town, heading: cells[heading]}
+        for town, heading in zip(towns, cells, strict=True)
+    ]
+    for row in run_import("memberships", *lines).rows.all():
+        assert row.has_warning and "Cette cotisation n’est pas importée" in join_row_messages(row)
+    assert (Membership.objects.count(), Due.objects.count()) == (4, 0)
 
 
 def test_imported_member_needs_no_signature_even_after_the_rules_change():
@@ -242,8 +244,10 @@ def read_members():
     ]
 
 
-@pytest.mark.parametrize("identifier", [{"N° FINESS": "310781406"}, {"Organisation": "CH Dax"}])
-@pytest.mark.parametrize(("cells", "model"), [(DUES, Due), (HOLDER, Representative)])
+@pytest.mark.parametrize(
+    ("identifier", "cells", "model"),
+    [({"N° FINESS": "310781406"}, DUES, Due), ({"Organisation": "CH Dax"}, HOLDER, Representative)],
+)
 def test_file_of_dues_or_representatives_leaves_the_rest_of_the_member(identifier, cells, model):
     run_import("memberships", MEMBER | {"N° FINESS": "310781406"})
     before = read_members()

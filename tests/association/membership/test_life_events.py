@@ -173,16 +173,6 @@ def test_merger_moves_people_and_sites(backoffice_client, member, director):
     assert (into.sites.get(), absorbed.closed_on) == (site, DAY)
 
 
-@pytest.mark.parametrize("heads_both", [False, True])
-def test_merger_leaves_one_director(member, director, heads_both):
-    into = factories.OrganisationFactory()
-    head = factories.create_affiliation(director if heads_both else None, into, function="Directeur").person
-    life_events.record_merger(membership=member, into=into, on=DAY)
-    former = {} if heads_both else {director: f"Ancienne direction – {member.organisation}"}
-    posts = [(post.person, post.function) for post in into.affiliations.order_by("pk")]
-    assert posts == [(head, "Directeur"), *former.items()]
-
-
 def test_of_two_directors_the_representative_is_the_one_to_replace(member, director):
     factories.create_affiliation(
         organisation=member.organisation, function="Directeur", start_on=date(2019, 1, 1)

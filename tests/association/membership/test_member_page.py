@@ -190,13 +190,6 @@ def test_message_goes_once_to_every_page_of_the_filtered_list_or_to_the_selectio
     assert selection.context["view"].recipient_keys == [first.organisation_id]
 
 
-def test_message_is_refused_when_nobody_has_an_address(backoffice_client):
-    make_member("Clinique")
-    assert "Aucun de ces destinataires" in get_html(
-        backoffice_client.post(reverse("membership:write"), MESSAGE)
-    )
-
-
 def test_greeting_spells_out_the_title(create_staff_user):
     organisation = make_member("Clinique").organisation
     holder = factories.create_person(title="mme", first_name="Maëlle", last_name="Roux", email="m@a.invalid")

@@ -10,13 +10,12 @@ from association.membership.confirmations.services.confirmations import Confirma
 from association.membership.dues.services import dues
 from association.membership.joining.services import campaigns
 from association.membership.models import Application, Confirmation, Due, SignatureCampaign
-from association.membership.services.memberships import sign_text
 from tests import factories
 from tests.association.finance.factories import set_finance_settings
 from tests.association.membership.dues_factories import YEAR, create_rate
-from tests.association.membership.test_resignature import make_represented_member
+from tests.association.membership.rows import create_contact, create_membership, create_term
 from tests.factories import today
-from tests.queries import count_page_queries
+from tests.queries import CapturedQueries, count_page_queries
 
 pytestmark = pytest.mark.django_db
 
@@ -31,21 +30,18 @@ MAX_MEMBER_PAGE_QUERIES = 70
 @pytest.fixture
 def members():
     """Return several members of one college; the first has several rows in each list of its detail page."""
-    college = factories.CollegeFactory()
-    create_rate(college)
-    memberships = [
-        make_represented_member(f"Membre {rank}", college, f"m{rank}@essais.invalid") for rank in SEVERAL
-    ]
+    create_rate(factories.CollegeFactory())
+    memberships = [create_membership() for _ in SEVERAL]
     first = memberships[0].organisation
-    for rank in SEVERAL:
+    for rank, membership in enumerate(memberships):
+        create_term(membership.organisation, f"m{rank}@essais.invalid")
         factories.OrganisationFactory(
             display_name="Site des Essais", kind="site", parent=first, cancer_status="authorised"
         )
-        factories.create_representative(organisation=first, kind="deputy")
-        first.contacts.model.objects.create(organisation=first, label=f"Service {rank}", phone="15")
-        text = factories.FoundingTextFactory(version=f"1.{rank}")
-        sign_text(
-            membership=memberships[0], text=text, signed_on=today(), signatory="A. B.", capacity="présidente"
+        create_term(first, kind="deputy")
+        create_contact(first, label=f"Service {rank}", phone="15")
+        memberships[0].signatures.create(
+            text=factories.FoundingTextFactory(version=f"1.{rank}"), signed_on=today()
         )
     return memberships
 
@@ -58,7 +54,9 @@ def test_membership_pages_stay_within_query_budget(backoffice_client, members):
 
     def opens(*addresses):
         for url in addresses:
-            assert count_page_queries(backoffice_client, url) <= MAX_QUERIES, url
+            with CapturedQueries() as queries:
+                assert backoffice_client.get(url).status_code == 200, url
+            assert len(queries) <= MAX_QUERIES, url
 
     assert count_page_queries(backoffice_client, members[0].get_backoffice_url()) <= MAX_MEMBER_PAGE_QUERIES
     opens(

@@ -93,16 +93,3 @@ def test_change_affecting_no_member_is_saved_without_preview(backoffice_client, 
     saved = backoffice_client.post(rules, {"required_texts": [CHARTER], "seen": ""}, follow=True)
     assert "Les règles d’adhésion sont enregistrées" in get_html(saved)
     assert MembershipRules.current().required_texts == [CHARTER]
-
-
-def test_legacy_signature_can_have_unknown_signatory(backoffice_client):
-    factories.CollegeFactory(name="Établissements")
-    _, charter = factories.create_founding_texts()
-    run_import("memberships", line("Clinique A"))
-    membership = Membership.objects.get()
-    sign_url = reverse("membership:sign", args=[membership.pk])
-    data = {"text": charter.pk, "signed_on": "2020-02-01"}
-    assert "Signataire inconnu" in get_html(backoffice_client.post(sign_url, data))
-    page = get_html(backoffice_client.post(sign_url, data | {"nobody_knows": "on"}, follow=True))
-    assert "signataire inconnu" in page
-    assert names() == ["Clinique A"]

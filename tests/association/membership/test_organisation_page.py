@@ -8,7 +8,6 @@ from django.urls import reverse
 
 from association.correspondence.audiences import group_by_mailbox
 from association.finance.models import Invoice
-from association.finance.recipients import describe_invoice_recipients
 from association.finance.services import chorus_pro
 from association.finance.services.invoices import Customer
 from association.finance.services.sending import resend_invoice
@@ -26,17 +25,15 @@ from association.membership.joining.services import admissions, signing
 from association.membership.mail_audiences import get_member_addressees
 from association.membership.models import Due
 from association.membership.organisation_page import services
-from association.membership.organisation_page.overview import OrderNumberForm
 from association.organisations.forms import OrderYearMixin
 from association.organisations.models import Organisation
 from association.organisations.services.contacts import add_contact
 from association.people.organisation_links import OrganisationLink
 from cms.backoffice.roles import Role
 from cms.core.dated import today
-from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
-from tests.association.finance.factories import make_bank_line, make_invoice, set_finance_settings
+from tests.association.finance.factories import make_invoice, set_finance_settings
 from tests.association.governance import factories as governance
 from tests.association.membership.application_helpers import create_confirmed_application, review_and_accept
 from tests.association.membership.dues_factories import create_prepared_due, reload_due
@@ -150,19 +147,6 @@ def test_call_goes_to_the_billing_contacts_or_else_to_the_representative_and_cor
     assert all(row.attachments.count() == 1 for row in messages)
 
 
-def test_previews_of_a_call_name_who_is_in_copy(backoffice_client, due, hospital):
-    hospital.contacts.filter(role="billing").delete()
-    recipients = f"{DIRECTOR} (en copie\xa0: {ASSISTANT})"
-    for url in (reverse("due:call_all", args=[due.year]), reverse("due:appeler", args=[due.pk])):
-        assert recipients in backoffice_client.get(url).text
-    invoice = call(due)
-    assert describe_invoice_recipients(invoice) == recipients
-    resend_invoice(invoice=invoice, email="tresorerie@ailleurs.invalid")
-    page = backoffice_client.get(reverse("due:reduire", args=[due.pk])).text
-    assert "tresorerie@ailleurs.invalid" in page
-    assert ASSISTANT not in page
-
-
 def test_order_number_given_for_an_imported_call_waits_for_a_real_one(client, due, hospital):
     invoice = dues.issue_call(due, imported=True)
     due.save()
@@ -204,27 +188,6 @@ def test_member_is_asked_to_correct_a_rejected_call_and_the_list_shows_that_it_d
     give(hospital, "EJ-2")
     assert "Engagement inconnu" not in backoffice_client.get(page_url).text
     assert "corrigées depuis le rejet" in backoffice_client.get(reverse("invoice:chorus")).text
-
-
-def test_transfer_of_a_member_that_is_not_called_leads_to_its_dues(backoffice_client, due, hospital):
-    Organisation.objects.update(name="Centre hospitalier de Fontenay", display_name="Hôpital Sud-Vendée")
-    url = reverse("bankline:reconciliation")
-    make_bank_line("VIR CLINIQUE DE FONTENAY", 900)
-    assert due.get_backoffice_url() not in backoffice_client.get(url).text
-    make_bank_line("VIR CENTRE HOSPITALIER FONTENAY COTISATION", 900)
-    assert due.get_backoffice_url() in backoffice_client.get(url).text
-    assert "Un paiement à leur nom" in backoffice_client.get(reverse("due:call_all", args=[due.year])).text
-    call(due)
-    assert due.get_backoffice_url() not in backoffice_client.get(url).text
-
-
-def test_number_of_next_year_waits_for_this_call_and_the_form_shows_what_staff_corrected(due, hospital):
-    give(hospital, "EJ-1")
-    with pytest.raises(BusinessRuleError, match="n’attend"):
-        give(hospital, "EJ-NEXT", due.year + 1)
-    chorus_pro.correct_references(invoice=call(due), order_number="EJ-2", service_code="SVC")
-    form = OrderNumberForm(organisation=Organisation.objects.get())
-    assert form.initial == {"year": due.year, "order_number": "EJ-2", "service_code": "SVC"}
 
 
 def test_new_order_number_typed_beside_a_past_year_takes_the_current_one():

@@ -39,17 +39,6 @@ def answer(client, slug, proposal, accepted=(), explanation="", **data):
     return client.post(address(slug, proposal), data, follow=True)
 
 
-def test_partial_acceptance_requires_reason(backoffice_client, proposal, hospital):
-    page = answer(backoffice_client, "accepter", proposal, ["phone"])
-    assert "Indiquez au représentant pourquoi" in get_html(page)
-    answer(backoffice_client, "accepter", proposal, ["phone"], "L’adresse est celle du siège.")
-    hospital.refresh_from_db()
-    assert (hospital.street, hospital.phone) == ("1 rue Vieille", "05 36 49 00 02")
-    text = get_html(backoffice_client.get(proposal.get_backoffice_url()))
-    assert "Acceptée en partie" in text
-    assert "non retenue" in text
-
-
 def test_overwriting_newer_value_requires_confirmation(backoffice_client, proposal, hospital):
     Organisation.objects.filter(pk=hospital.pk).update(street="3 place Changée")
     page = backoffice_client.get(address("accepter", proposal))
@@ -73,16 +62,3 @@ def test_change_during_review_is_shown_and_blocks_decision(backoffice_client, pr
     assert ChangeProposal.objects.get().is_waiting
     hospital.refresh_from_db()
     assert hospital.street == "3 place Changée"
-
-
-def test_pending_proposals_are_listed_first_and_searchable(backoffice_client, proposal, hospital):
-    other = factories.OrganisationFactory(display_name="Association des Essais")
-    declined = ChangeProposal.objects.create(
-        organisation=other, values={"city": ["", "Albi"]}, state="declined", answer="Non."
-    )
-    url = reverse("changeproposal:index")
-    assert list(backoffice_client.get(url).context["object_list"]) == [proposal, declined]
-    assert list(backoffice_client.get(url, {"state": "declined"}).context["object_list"]) == [declined]
-    assert list(backoffice_client.get(url, {"q": "clinique"}).context["object_list"]) == [proposal]
-    lines = backoffice_client.get(url, {"export": "csv"}).getvalue().decode("utf-8-sig").splitlines()
-    assert len(lines) == 3

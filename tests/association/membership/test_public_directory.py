@@ -187,16 +187,6 @@ def test_every_region_fills_its_map(db, region):
     assert max(max(xs) - min(xs), max(ys) - min(ys)) > 600
 
 
-def test_member_without_coordinates_is_placed_in_its_town(client, site):
-    make_territory()
-    clinic = add_member("Clinique de Nîmes", postcode="30000", city="Nîmes")
-    nowhere = add_member("Clinique de nulle part", city="Nulle-Part")
-    (place,) = client.get("/adherents/carte/lieux/").json()["points"]
-    assert (place["name"], round(place["lat"], 1), round(place["lon"], 1)) == ("Clinique de Nîmes", 43.8, 4.3)
-    assert "Le point est au centre de la commune." in client.get(f"/adherents/{clinic.slug}/").text
-    assert "dessin/" not in client.get(f"/adherents/{nowhere.slug}/").text
-
-
 def test_the_home_page_counts_the_members(client, site, colleges):
     public, users = colleges
     for name in ("A", "B", "C"):

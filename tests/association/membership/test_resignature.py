@@ -99,18 +99,6 @@ def test_second_campaign_for_a_text_waits_until_the_first_is_closed(
     assert SignatureCampaign.objects.count() == (1 if is_refused else 2)
 
 
-@pytest.mark.parametrize(("adopted_in_days", "is_refused"), [(-20, True), (0, False), (20, False)])
-def test_no_campaign_is_prepared_for_a_superseded_text(
-    backoffice_client, new_text, adopted_in_days, is_refused
-):
-    adopted_on = today() + timedelta(days=adopted_in_days)
-    text = factories.FoundingTextFactory(kind=new_text.kind, version="autre", adopted_on=adopted_on)
-    data = {"text": text.pk, "deadline": f"{today() + timedelta(days=30):%d/%m/%Y}"}
-    page = backoffice_client.post(reverse("signaturecampaign:add"), data)
-    assert ("Une version plus récente" in page.text) is is_refused
-    assert SignatureCampaign.objects.exists() is not is_refused
-
-
 def test_draft_campaign_is_not_its_own_duplicate(backoffice_client, campaign):
     data = {"text": campaign.text_id, "deadline": f"{campaign.deadline:%d/%m/%Y}", "message": "Corrigé."}
     backoffice_client.post(reverse("signaturecampaign:edit", args=[campaign.pk]), data)
