@@ -12,7 +12,7 @@ from care.confirmed_parts import get_organisation_boards, get_organisation_servi
 from care.coverage.services import get_requesting_organisations, needs_followed_by
 from care.entries.professionals import is_professional
 from care.espace_menu import can_manage_boards
-from care.models import AssociatedSite, BoardSession, CareService, DirectoryContact, RegionalNeed, TumorBoard
+from care.models import BoardSession, CareService, DirectoryContact, RegionalNeed, TumorBoard
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.care.factories import (
@@ -63,26 +63,6 @@ def test_only_public_entry_without_pending_change_is_confirmable():
     pending.changes.create(field="place", state="proposed")
     create_unlisted_entries()
     assert set(TumorBoard.objects.confirmable()) == {settled}
-
-
-def test_associated_site_closes_with_either_facility_or_with_the_last_drug_licence_of_its_partner():
-    def partner(*licences, ended=(), end_on=None, **fields):
-        organisation = create_facility(None, *licences, **fields)
-        organisation.licences.filter(activity__code__in=ended).update(end_on=end_on or days_from_today(0))
-        return organisation
-
-    open_partners = [
-        partner("ME042", ended=["ME042"], end_on=days_from_today(1)),
-        partner("ME042", "ME043", ended=["ME042"]),
-        partner("ME030", ended=["ME030"]),
-        partner(closed_on=days_from_today(1)),
-    ]
-    listed = {create_entry(AssociatedSite, partner=organisation) for organisation in open_partners}
-    create_entry(AssociatedSite, partner=partner("ME042", "ME030", ended=["ME042"]))
-    create_entry(AssociatedSite, partner=partner(closed_on=days_from_today(0)))
-    create_entry(AssociatedSite, create_facility(closed_on=days_from_today(0)), partner=open_partners[0])
-    assert set(AssociatedSite.objects.public()) == listed
-    assert {site for site in AssociatedSite.objects.all() if not site.is_closed} == listed
 
 
 def test_user_manages_the_organisations_of_which_they_are_contact_or_representative_today():

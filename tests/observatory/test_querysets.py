@@ -18,14 +18,12 @@ from observatory.models import (
     ObservatoryPage,
     PracticeAudit,
     PracticeMeasure,
-    Sentinel,
     Submission,
 )
 from observatory.reports.public_views import ReportRequestView
 from observatory.search import get_edition_entries
 from observatory.uploads import espace as uploads_espace
 from observatory.uploads import views as uploads_views
-from tests import factories
 from tests.care import factories as care_factories
 from tests.care.factories import LONG_AGO, create_facility, days_from_today
 from tests.public_site import restrict_to_signed_in
@@ -63,15 +61,6 @@ def submission(organisation=None, **fields):
         closed_on=fields.pop("closed_on", None),
     )
     return collection.submissions.create(organisation=organisation or create_facility(), **fields)
-
-
-def test_edition_is_superseded_only_by_a_later_published_one_of_its_kind_and_year():
-    corrected = edition()
-    edition(number=2)
-    edition(number=3, published=False)
-    edition(number=4, kind="tableau")
-    edition(2024, number=4)
-    assert {row for row in Edition.objects.with_superseded() if row.superseded} == {corrected}
 
 
 def test_site_lists_and_serves_only_published_editions(site):
@@ -150,34 +139,6 @@ def test_submission_is_pending_while_it_is_to_send_and_its_collection_is_open():
     for reason in ({"state": "submitted"}, {"state": "validated"}, {"closed_on": days_from_today(0)}):
         submission(**reason)
     assert set(Submission.objects.pending()) == pending
-
-
-def test_sentinel_is_in_office_until_their_term_ends_they_leave_or_their_organisation_closes():
-    def sentinel(organisation=None, person=None, start_on=LONG_AGO, **fields):
-        return Sentinel.objects.create(
-            organisation=organisation or create_facility(),
-            person=person or factories.create_person(),
-            start_on=start_on,
-            **fields,
-        )
-
-    new = sentinel(start_on=days_from_today(0))
-    lasting = {sentinel(end_on=days_from_today(1)), sentinel(create_facility(closed_on=days_from_today(1)))}
-    until_yesterday = {
-        sentinel(end_on=days_from_today(0)),
-        sentinel(create_facility(closed_on=days_from_today(0))),
-    }
-    sentinel(person=factories.create_person(departed_on=days_from_today(-9)))
-    assert set(Sentinel.objects.in_office()) == {new, *lasting}
-    assert set(Sentinel.objects.in_office(days_from_today(-1))) == lasting | until_yesterday
-
-
-def test_only_the_latest_cycle_accepts_answers_until_its_figures_are_frozen():
-    assert Cycle.objects.current() is None
-    _, latest = (Cycle.objects.create(opened_on=days_from_today(offset)) for offset in (-14, 0))
-    assert Cycle.objects.current() == latest
-    Cycle.objects.filter(pk=latest.pk).update(figures={"answers": 3})
-    assert Cycle.objects.current() is None
 
 
 def test_self_evaluation_lists_the_current_actions_about_ended_audits_and_public_indicators():

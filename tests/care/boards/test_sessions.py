@@ -397,3 +397,11 @@ def test_suspended_substitute_is_not_offered(board, neighbour):
     assert cancelled.get().substitute_session == neighbour
     change(neighbour, suspended_from="2027-03-01")
     assert cancelled.get().substitute_session is None
+
+
+def test_session_held_on_monday_counts_for_its_week(board, clock):
+    change(board, schedule=clean_schedule("lundi 10 h"))
+    assert march(board, 1).ends_at == local_datetime(2027, 3, 1, 11, 30)
+    move_clock(clock, 2027, 3, 3, 9)
+    change(board, schedule=clean_schedule("vendredi 8 h"))
+    assert get_days_held(board, 2027, 3) == [1, 12, 19, 26]

@@ -278,3 +278,30 @@ def test_draft_takes_only_its_unsent_changes_and_asks_for_its_opening_again(draf
     changes.apply_changes_to_draft(draft)
     assert read_fields(draft, "place", "cost") == ("Salle B", "")
     assert get_states(draft) == [("cost", "refused"), ("", "checked")]
+
+
+def test_refused_request_may_be_made_again(board):
+    board.changes.create(field="kind", value="recours", state="refused", reason="Non")
+    ask(board, kind="recours")
+    assert get_states(board) == [("kind", "refused"), ("kind", "proposed")]
+
+
+def test_value_in_force_is_requested_again_while_the_authority_holds_another(board):
+    decide(board, kind="recours")
+    batches.make_batch()
+    ask(board, kind="standard")
+    assert get_states(board) == [("kind", "sent"), ("kind", "proposed")]
+
+
+def test_new_opening_replaces_no_other_request(draft):
+    draft.changes.create(field="place", state="proposed")
+    changes.request_opening(draft, True, None)
+    assert get_states(draft) == [("place", "proposed"), ("", "checked")]
+
+
+@pytest.mark.parametrize("field", ["", "kind"])
+def test_provisional_entry_is_taken_down_only_if_its_opening_is_refused(board, field):
+    TumorBoard.objects.update(is_provisional=True)
+    lines = [Change(field=field, state="refused"), Change(field="cost", state="refused")]
+    changes.apply_decisions(reload_entry(board), lines, today())
+    assert read_fields(board, "validated_on") == (LONG_AGO if field else None)

@@ -6,7 +6,7 @@ import pytest
 
 from care.entries.services import confirmations
 from care.gaps import DirectoryGaps
-from care.models import TumorBoard
+from care.models import EntryConfirmation, TumorBoard
 from cms.core.errors import BusinessRuleError
 from tests.care.factories import LONG_AGO, create_entry, create_unlisted_entries, days_from_today
 from tests.care.helpers import move_clock, read_fields
@@ -77,3 +77,14 @@ def test_contact_is_reminded_monthly_from_eleven_months_until_staff_call(board, 
             sent[day] = effects.emails
         assert bool(DirectoryGaps().get_boards_to_call().rows) is (day == (4, 1))
     assert sent == {day: [("care.reminder", "maryse@3c.invalid")] for day in reminded}
+
+
+def test_several_entries_are_confirmed_at_once_and_no_other(board, hospital):
+    second, _ = (create_entry(organisation=hospital) for _ in range(2))
+    with record_effects() as effects:
+        confirmations.confirm_entries(entries=[board, second], method="link")
+    assert set(EntryConfirmation.objects.values_list("entry", "method")) == {
+        (board.pk, "link"),
+        (second.pk, "link"),
+    }
+    assert (effects.actions, effects.emails) == ([], [])

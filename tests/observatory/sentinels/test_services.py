@@ -324,6 +324,7 @@ def test_first_publication_freezes_the_figures_and_tells_the_sentinels(site, cyc
     create_answers(cycle, anne.organisation, bruno.organisation, create_facility())
     with record_effects() as effects:
         services.publish_synthesis(cycle=cycle, text="Un bloc.")
+        assert Message.objects.filter(kind="observatory.published").exists()
         create_answers(cycle, create_facility())
         move_clock(clock, 2027, 3, 2, 9)
         services.publish_synthesis(cycle=cycle, text="Un bloc manque.")

@@ -394,6 +394,7 @@ def test_odd_record_applies_only_a_new_stop_to_a_trial_of_the_register():
     assert (result.changed, result.odd_numbers) == (1, ["NCT90000001", "sans numéro", "sans numéro"])
     assert Trial.objects.get().register_status == "SUSPENDED"
     assert (trial.sites.get().status, load(build_odd_record("SUSPENDED")).changed) == ("suspended", 0)
+    assert load(build_odd_record("COMPLETED")).closed == 1
 
 
 def test_trial_of_the_register_follows_its_record_off_cancer_and_keeps_its_european_number():

@@ -68,3 +68,10 @@ def test_confirmation_decides_only_the_chosen_trials_that_still_wait():
     ]  # fmt: skip
     assert (get_organs(published), get_organs(decided)) == (["os"], ["thorax"])
     assert (effects.actions, effects.emails) == (["care.publish_trial", "care.hide_trial"], [])
+
+
+def test_trial_that_has_no_twin_is_published():
+    trial = create_bare_trial()
+    trial.tumour_sites.set(get_tumour_site_ids("thorax"))
+    trials.publish(trial=trial, user=None)
+    assert Trial.objects.public().get() == trial

@@ -149,3 +149,9 @@ def test_nothing_is_detached_once_every_annex_is_withdrawn(report):
     reports.detach_annex(annex=report.annexes.create(title="Comptes"))
     with pytest.raises(BusinessRuleError, match="pas d’annexe"):
         reports.detach_annex(annex=withdrawn)
+
+
+def test_report_keeps_its_plan_when_another_is_arranged(report):
+    other = Chapter(report=Report.objects.create(year=2025))
+    reports.place_chapter(chapter=other, title="Perspectives", after=None)
+    assert get_topics(report) == Topic.values
