@@ -37,7 +37,7 @@ def clock():
 
 @pytest.fixture
 def meeting(clock):
-    return start_meeting(create_assembly(per_college=2))
+    return start_meeting(create_assembly(per_college=1))
 
 
 def test_check_in_reading_and_departure_still_work_after_midnight(clock, meeting, secretary_client):

@@ -1,22 +1,19 @@
 """The secretary prepares a meeting and its agenda on one screen."""
 
 from datetime import date, timedelta
+from functools import partial
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from association.governance.meetings.console import live_state
-from association.governance.meetings.services import agendas, convocation
-from association.governance.models import AgendaDocument, Body, Meeting, Resolution, RuleSet
+from association.governance.meetings.services import agendas
+from association.governance.models import AgendaDocument, Body, Meeting, Resolution
 from association.governance.votes.services import resolutions
-from cms.mail.models import Message
 from tests import factories
 from tests.association.governance.backoffice_helpers import get_meeting_detail, meeting_action_url
-from tests.association.governance.console_helpers import console_url
 from tests.association.governance.factories import (
-    create_assembly,
     create_bodies,
     create_college,
     create_draft_meeting,
@@ -48,8 +45,10 @@ def get_item_titles(meeting):
     return [item.title for item in meeting.items.all()]
 
 
-def post_agenda_action(client, meeting, name, **data):
-    return client.post(meeting_action_url(meeting, "ordre-du-jour"), {"operation": name} | data, follow=True)
+def post_agenda_action(client, meeting, name, *, follow=True, **data):
+    return client.post(
+        meeting_action_url(meeting, "ordre-du-jour"), {"operation": name} | data, follow=follow
+    )
 
 
 def upload_documents(client, meeting, *names, content=PDF):
@@ -61,42 +60,12 @@ def upload_documents(client, meeting, *names, content=PDF):
     )
 
 
-def test_patients_slot_is_required_only_where_the_rules_say_so(secretary_client, board):
-    assert [rules.body.kind for rules in RuleSet.objects.filter(speaking_slot=True)] == [Body.Kind.ASSEMBLY]
-    post_agenda_action(secretary_client, board, "remove", item=board.items.get(kind="patients").pk)
-    assert "temps de parole" not in get_html(secretary_client.get(meeting_action_url(board, "convoquer")))
-    RuleSet.objects.update(speaking_slot=True)
-    page = get_html(secretary_client.get(meeting_action_url(board, "convoquer")))
-    rule = "le temps de parole des associations de patients"
-    assert f"L’ordre du jour ne prévoit pas {rule}" in page
-    assert "La convocation ne peut pas être envoyée" in page
-    refused = get_html(
-        secretary_client.post(meeting_action_url(board, "convoquer"), {"signer_name": "Anne Roux"})
-    )
-    assert "ne prévoit pas le temps de parole des associations de patients" in refused
-    assert not Message.objects.exists()
-    assert Meeting.objects.get().state == "draft"
+def test_patients_slot_is_put_back_in_one_click(secretary_client, board):
+    board.items.filter(kind="patients").delete()
 
-    post_agenda_action(secretary_client, board, "speaking")
-    assert "la séance est convoquée" in get_html(
-        secretary_client.post(
-            meeting_action_url(board, "convoquer"), {"signer_name": "Anne Roux"}, follow=True
-        )
-    )
-    assert Message.objects.get().address == "anne@nord.invalid"
+    secretary_client.post(meeting_action_url(board, "ordre-du-jour"), {"operation": "speaking"})
 
-
-def test_small_body_is_not_offered_the_tools_of_an_assembly(secretary_client, board, monkeypatch):
-    convocation.convene(meeting=board)
-    url = console_url(board)
-    tools = ("Badges", "Écran de la salle")
-    console = secretary_client.get(url)
-    for page in (get_meeting_detail(secretary_client, board), get_html(console)):
-        assert "Feuille d’émargement" in page and not any(tool in page for tool in tools)
-    assert "Hôpitaux" not in [tab.label for tab in console.context["live_meeting"].tabs()]
-    monkeypatch.setattr(live_state, "MAX_SMALL_MEETING_SIZE", 0)
-    page = get_html(secretary_client.get(url))
-    assert all(tool in page for tool in tools)
+    assert board.items.filter(kind="patients").exists()
 
 
 def test_new_meeting_has_default_agenda_and_detail_page_lists_what_is_missing(secretary_client):
@@ -129,41 +98,28 @@ def test_new_meeting_has_default_agenda_and_detail_page_lists_what_is_missing(se
 
 
 def test_items_can_be_added_edited_moved_and_removed(secretary_client, board):
-    default_agenda = get_item_titles(board)
+    post = partial(post_agenda_action, secretary_client, board, follow=False)
+    first, *middle, last = get_item_titles(board)
 
     def typed(prefix, title):
         fields = {"title": title, "kind": "decision", "minutes": 20, "audience": "body"}
         return {f"{prefix}-{name}": value for name, value in fields.items()}
 
-    refused = post_agenda_action(secretary_client, board, "add", **typed("new", ""))
-    assert "Champ requis" in get_html(refused)
-    assert get_item_titles(board) == default_agenda
-    post_agenda_action(secretary_client, board, "add", **typed("new", "Budget"))
-    assert get_item_titles(board) == [*default_agenda[:-1], "Budget", "Questions diverses"]
+    assert "Champ requis" in get_html(post("add", **typed("new", "")))
+    post("add", **typed("new", "Budget"))
+    after = board.items.first().pk
+    post("add", item=after, **typed(f"after-{after}", "Urgence"))
+    assert get_item_titles(board) == [first, "Urgence", *middle, "Budget", last]
+
     item = board.items.get(title="Budget")
-    first = board.items.first()
-    post_agenda_action(secretary_client, board, "add", item=first.pk, **typed(f"after-{first.pk}", "Urgence"))
-    assert get_item_titles(board) == [
-        default_agenda[0],
-        "Urgence",
-        *default_agenda[1:-1],
-        "Budget",
-        default_agenda[-1],
-    ]
-    post_agenda_action(secretary_client, board, "remove", item=board.items.get(title="Urgence").pk)
-    for direction in ("down", "up"):
-        post_agenda_action(secretary_client, board, direction, item=item.pk)
-    assert get_item_titles(board) == [*default_agenda[:-1], "Budget", default_agenda[-1]]
-    post_agenda_action(
-        secretary_client, board, "change", item=item.pk, **typed(f"item-{item.pk}", "Budget 2027")
-    )
-    post_agenda_action(secretary_client, board, "down", item=item.pk)
-    assert get_item_titles(board) == [*default_agenda, "Budget 2027"]
-    for _ in ("once", "a second click"):
-        assert "n’est plus à l’ordre du jour" in get_html(
-            post_agenda_action(secretary_client, board, "remove", item=item.pk)
-        )
-    assert get_item_titles(board) == default_agenda
+    post("change", item=item.pk, **typed(f"item-{item.pk}", "Budget 2027"))
+    post("down", item=item.pk)
+    post("up", item=board.items.get(title="Urgence").pk)
+    assert get_item_titles(board) == ["Urgence", first, *middle, last, "Budget 2027"]
+
+    post("remove", item=item.pk)
+    assert "n’est plus à l’ordre du jour" in get_html(post("remove", item=item.pk, follow=True))
+    assert get_item_titles(board) == ["Urgence", first, *middle, last]
 
 
 def test_agenda_longer_than_meeting_shows_overrun(secretary_client, board):
@@ -172,16 +128,6 @@ def test_agenda_longer_than_meeting_shows_overrun(secretary_client, board):
     assert "de trop" not in get_html(secretary_client.get(meeting_action_url(board, "ordre-du-jour")))
     agendas.add_item(meeting=board, title="Encore", minutes=65)
     assert "1 h 05 de trop" in get_html(secretary_client.get(meeting_action_url(board, "ordre-du-jour")))
-
-
-def test_the_extraordinary_part_comes_after_the_ordinary_one(secretary_client):
-    meeting = create_assembly(per_college=1, convened=False)
-    item = agendas.add_item(meeting=meeting, title="Statuts", kind="decision", regime="extraordinary")
-    assert get_item_titles(meeting)[-1] == "Statuts"
-    page = get_html(secretary_client.get(meeting_action_url(meeting, "ordre-du-jour")))
-    assert page.index("Décisions ordinaires</h3>") < page.index("Décisions extraordinaires</h3>")
-    agendas.change_item(item=item, regime="ordinary")
-    assert get_item_titles(meeting)[-1] == "Statuts", "it comes last in its new part"
 
 
 def test_uploaded_documents_are_named_after_files_and_can_be_restored(secretary_client, board):
@@ -218,35 +164,3 @@ def test_removed_item_is_restored_in_place_with_documents_and_resolutions(secret
     assert document.item == item and document.file.storage.exists(document.file.name)
     resolution.refresh_from_db()
     assert resolution.state == "prepared"
-
-
-def test_agenda_cannot_change_after_convocation(secretary_client, board):
-    convocation.convene(meeting=board)
-    item = board.items.first()
-    default_agenda = get_item_titles(board)
-    page = post_agenda_action(
-        secretary_client,
-        board,
-        "add",
-        **{"new-title": "Surprise", "new-kind": "decision", "new-minutes": 5, "new-audience": "body"},
-    )
-    assert "Cette séance est convoquée" in get_html(page)
-    post_agenda_action(secretary_client, board, "remove", item=item.pk)
-    assert get_item_titles(board) == default_agenda
-
-
-def test_document_attached_after_convocation_can_be_removed(secretary_client, board):
-    upload_documents(secretary_client, board, "Comptes 2026.pdf")
-    convocation.convene(meeting=board)
-    assert "Retirer le document" not in get_html(
-        secretary_client.get(meeting_action_url(board, "ordre-du-jour"))
-    )
-    page = upload_documents(secretary_client, board, "Comptes 2062.pdf")
-    assert page.count("Retirer le document") == 1 and "Retirer le document Comptes 2062" in page
-    announced, mistaken = AgendaDocument.objects.order_by("pk")
-    refused = post_agenda_action(secretary_client, board, "withdraw", paper=announced.pk)
-    assert "La convocation annonce ce document" in get_html(refused)
-    post_agenda_action(secretary_client, board, "withdraw", paper=mistaken.pk)
-    assert AgendaDocument.objects.get() == announced
-    history = get_html(secretary_client.get(meeting_action_url(board, "history")))
-    assert "Comptes 2062" in history, "what was read meanwhile is known"

@@ -17,24 +17,29 @@ from cms.mail.models import Message
 from tests import factories
 from tests.association.governance.factories import (
     create_assembly,
+    create_college,
     create_draft_meeting,
     create_mandate,
     create_seat,
     get_participant,
-    move_start_to_now,
     reload_meeting,
 )
+from tests.association.governance.meetings import scenes
 from tests.concurrency import run_race, without_locks
 
 
 @pytest.mark.postgresql
 class TwoAtOnce(TransactionTestCase):
     def the_hour(self, members):
-        return move_start_to_now(create_assembly(colleges=["Hôpitaux"], per_college=members))
+        meeting = scenes.create_meeting(scenes.create_body("assembly"))
+        college = create_college("Hôpitaux")
+        for rank in range(1, members + 1):
+            scenes.add_member(meeting, str(rank), college)
+        return meeting
 
     def test_concurrent_proxies_cannot_exceed_holder_limit(self):
         meeting = self.the_hour(members=8)
-        members = [get_participant(meeting, f"Hôpitaux {rank}") for rank in range(1, 9)]
+        members = [get_participant(meeting, f"CH {rank}") for rank in range(1, 9)]
 
         def race_for_last_proxy_slot(holder, first, *late):
             proxies.give_proxy(giver=first, holder=holder, via="staff")
@@ -57,7 +62,7 @@ class TwoAtOnce(TransactionTestCase):
 
     def test_concurrent_check_ins_record_one_arrival(self):
         meeting = self.the_hour(members=2)
-        for name, outcomes in (("Hôpitaux 1", ["IntegrityError", "done"]), ("Hôpitaux 2", ["done", "done"])):
+        for name, outcomes in (("CH 1", ["IntegrityError", "done"]), ("CH 2", ["done", "done"])):
             actions = [
                 lambda name=name: attendance.record_arrival(participant=get_participant(meeting, name))
             ] * 2
@@ -80,13 +85,13 @@ class TwoAtOnce(TransactionTestCase):
             )
 
         with without_locks():
-            assert arrives_while_giving("Hôpitaux 1", "Hôpitaux 2") == ["done", "done"]
-        assert get_participant(meeting, "Hôpitaux 1").given_proxies.filter(ended_at=None).exists(), (
+            assert arrives_while_giving("CH 1", "CH 2") == ["done", "done"]
+        assert get_participant(meeting, "CH 1").given_proxies.filter(ended_at=None).exists(), (
             "present, and represented"
         )
-        arrives_while_giving("Hôpitaux 3", "Hôpitaux 4")
-        assert get_participant(meeting, "Hôpitaux 3").presences.exists()
-        assert not get_participant(meeting, "Hôpitaux 3").given_proxies.filter(ended_at=None).exists()
+        arrives_while_giving("CH 3", "CH 4")
+        assert get_participant(meeting, "CH 3").presences.exists()
+        assert not get_participant(meeting, "CH 3").given_proxies.filter(ended_at=None).exists()
 
     def test_concurrent_convocations_send_each_email_once(self):
         first = create_assembly(colleges=["Hôpitaux"], per_college=3, convened=False)

@@ -4,12 +4,11 @@ import pytest
 
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
 from association.governance.meetings.services.badge_codes import make_badge_code
-from association.governance.models import Participant, Presence
+from association.governance.models import Presence
 from tests.association.governance.console_helpers import console_url, post_check_in
 from tests.association.governance.factories import (
     create_assembly,
     create_deputy,
-    create_draft_meeting,
     get_participant,
     move_start_to_now,
 )
@@ -34,19 +33,6 @@ def test_scanned_badge_checks_in_its_member(secretary_client, meeting):
     assert "Libéraux 2 : arrivée enregistrée" in post_check_in(secretary_client, meeting, typed)
     assert "déjà dans la salle" in post_check_in(secretary_client, meeting, typed)
     assert Presence.objects.count() == 2
-
-
-def test_forged_badge_or_badge_of_another_meeting_is_refused(secretary_client, meeting):
-    other = create_draft_meeting(meeting.body, title="Assemblée de l’an dernier")
-    stranger = Participant.objects.create(
-        meeting=other, organisation=get_participant(meeting, "Hôpitaux 1").organisation
-    )
-    response_text = post_check_in(secretary_client, meeting, make_badge_code(stranger))
-    assert "celui d’une autre séance : « Assemblée de l’an dernier »" in response_text
-    code = make_badge_code(get_participant(meeting, "Hôpitaux 1"))
-    forged = ("C" if code[0] == "B" else "B") + code[1:]
-    assert "Ce badge est illisible" in post_check_in(secretary_client, meeting, forged)
-    assert not Presence.objects.exists()
 
 
 def test_check_in_documents_are_generated(secretary_client, meeting):

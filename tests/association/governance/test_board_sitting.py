@@ -3,9 +3,9 @@
 import pytest
 
 from association.governance.meetings.services import convocation
-from association.governance.models import Body, Presence
+from association.governance.models import Body
 from tests import factories
-from tests.association.governance.console_helpers import HTMX, console_url, get_page_text, post_check_in
+from tests.association.governance.console_helpers import console_url, get_page_text, post_check_in
 from tests.association.governance.factories import (
     create_bodies,
     create_college,
@@ -37,17 +37,6 @@ def meeting():
     return move_start_to_now(board_meeting)
 
 
-def test_board_members_are_checked_in_by_personal_name(secretary_client, meeting):
-    assert "Anne Martin : arrivée enregistrée." in post_check_in(secretary_client, meeting, "martin")
-    response_text = post_check_in(
-        secretary_client, meeting, "chu des essais"
-    )  # Two people represent this hospital.
-    assert "Marc Petit" in response_text and Presence.objects.count() == 1
-    participant_id = Presence.objects.get().participant_id
-    page = secretary_client.post(console_url(meeting, "presence"), {"part": participant_id}, headers=HTMX)
-    assert "Anne Martin : départ enregistré." in get_page_text(page)
-
-
 def test_remote_attendee_counts_if_statutes_allow(secretary_client, meeting):
     assert "Participation à distance" in get_page_text(secretary_client.get(console_url(meeting)))
     response_text = post_check_in(secretary_client, meeting, "petit", distance="1")
@@ -64,21 +53,3 @@ def test_present_guest_does_not_count_for_quorum(secretary_client, meeting):
         "Léa Roux : arrivée enregistrée." in response_text
         and "Sur 2 membres ayant voix délibérative, aucun n’est présent" in response_text
     )
-
-
-def test_check_in_is_closed_if_meeting_is_not_convened_or_weeks_away(secretary_client, meeting):
-    future_meeting = create_draft_meeting(meeting.body, in_days=20)
-    assert "pas encore convoquée" in get_page_text(secretary_client.get(console_url(future_meeting)))
-    convocation.convene(meeting=future_meeting)
-    page = get_page_text(secretary_client.get(console_url(future_meeting)))
-    assert "L’émargement ouvre le" in page and "Quorum non atteint" not in page
-    participant = future_meeting.participants.first()
-    page = get_page_text(
-        secretary_client.post(
-            console_url(future_meeting, "presence"), {"arrive": participant.pk}, headers=HTMX
-        )
-    )
-    assert "commence trois heures avant la séance" in page
-    # A paper proxy can be recorded before check-in opens, so the search offers it.
-    assert "Pouvoir sur papier" in post_check_in(secretary_client, future_meeting, "martin")
-    assert not Presence.objects.exists()

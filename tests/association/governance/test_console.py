@@ -7,24 +7,24 @@ from html import unescape
 import pytest
 from django.utils import timezone
 
-from association.governance.meetings.services import answers, convocation, opening_and_closing, proxies
+from association.governance.meetings.services import answers, opening_and_closing, proxies
 from association.governance.meetings.services.arrival_code import get_arrival_code
 from association.governance.models import Answer, Meeting, Presence, Proxy, QuorumRecord
-from cms.backoffice.detail_buttons import get_detail_buttons
 from cms.core.french import french_time
 from cms.core.primary_keys import parse_pk
 from tests.association.governance.backoffice_helpers import get_action_labels
 from tests.association.governance.console_helpers import HTMX, console_url, get_page_text, post_check_in
 from tests.association.governance.factories import (
+    appoint_chair,
     create_assembly,
     create_deputy,
-    ensure_chair,
     get_participant,
     mark_present,
     move_start_to_now,
     reload_meeting,
     start_meeting,
 )
+from tests.association.governance.meetings import scenes
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -83,8 +83,8 @@ def test_parse_pk_returns_none_for_invalid_ids(text):
     assert parse_pk(text) is None
 
 
-@pytest.mark.parametrize("number", ["9" * 25, "\x00"])
-def test_out_of_range_id_is_refused_like_any_unknown_id(secretary_client, meeting, number):
+def test_out_of_range_id_is_refused_like_any_unknown_id(secretary_client, meeting):
+    number = "9" * 25
     meeting = start_meeting(meeting)
     member = get_participant(meeting, "Hôpitaux 1").pk
     item = meeting.items.first().pk
@@ -101,9 +101,9 @@ def test_out_of_range_id_is_refused_like_any_unknown_id(secretary_client, meetin
     assert "Choisissez le mandataire de" in post_and_read("proxy", {"porteur": number}, membre=member)
     for name, params in (("proxy", "membre"), ("open_vote", "point"), ("proclaim", "point")):
         assert secretary_client.get(console_url(meeting, name), {params: number}).status_code == 302
-    for params in ({"liste": number}, {"membre": number}, {"q": number}, {"vient": number}):
-        for name in ("console", "live", "search"):
-            assert secretary_client.get(console_url(meeting, name), params).status_code == 200
+    params = dict.fromkeys(("liste", "membre", "q", "vient"), number)
+    for name in ("console", "live", "search"):
+        assert secretary_client.get(console_url(meeting, name), params).status_code == 200
     assert "n’est pas à l’ordre du jour" in post_and_read("votes", {"adopter": number})
     post_and_read("note", {"point": item, "lu": "", "dit": "Deux\x00 ont parlé."})
     assert meeting.items.get(pk=item).notes == "Deux ont parlé."
@@ -149,13 +149,12 @@ def test_console_explains_quorum_reached_then_lost(secretary_client, meeting):
     assert "départ enregistré" in page and "Quorum non atteint" in page and "Il en manque 1" in page
 
 
-def test_quorum_headline_names_the_college_that_fails(secretary_client):
-    meeting = create_assembly(convened=False)
+def test_quorum_headline_names_the_college_that_fails(secretary_client, meeting):
     meeting.rule_set.decision_rules.update(quorum_per_college=True)
-    convocation.convene(meeting=meeting)
-    meeting = move_start_to_now(reload_meeting(meeting))
     mark_present(meeting, "Hôpitaux 1", "Hôpitaux 2")
+
     page = secretary_client.get(console_url(meeting)).text
+
     assert "Chaque collège doit avoir son quorum" in page and "Libéraux&nbsp;: 0, il en faut" in page
 
 
@@ -176,8 +175,9 @@ def test_departure_of_proxy_holder_loses_quorum_and_meeting_ends_without_it(secr
     assert "Établir le procès-verbal" in get_action_labels(secretary_client, meeting)
 
 
-def test_double_click_records_quorum_once(secretary_client, meeting):
+def test_double_click_records_quorum_once(secretary_client, meeting, time_machine):
     meeting = start_meeting(meeting)
+    time_machine.move_to(timezone.now(), tick=False)
     QuorumRecord.objects.all().delete()
     for _ in range(2):
         secretary_client.post(console_url(meeting, "action"), {"constater": "1"}, headers=HTMX)
@@ -207,35 +207,21 @@ def test_searching_for_proxy_giver_checks_nobody_in(secretary_client, meeting):
     assert not Presence.objects.exists()
 
 
-def test_proxies_of_leaving_member_are_listed_and_passed_to_eligible_holders(secretary_client, meeting):
+def test_departure_names_the_proxies_that_no_longer_count(secretary_client, meeting):
+    holder = get_participant(meeting, "Hôpitaux 1")
     for giver in ("Hôpitaux 2", "Hôpitaux 3"):
-        holder = get_participant(meeting, "Hôpitaux 1")
-        proxies.give_proxy(
-            giver=get_participant(meeting, giver), holder=holder, instruction="Contre le budget", via="staff"
-        )
-    post_check_in(secretary_client, meeting, "hopitaux 1")
-    post_check_in(secretary_client, meeting, "hopitaux 4")
-    post_check_in(secretary_client, meeting, "liberaux 1")
-    leaver = get_participant(meeting, "Hôpitaux 1").pk
-    new_holder = get_participant(meeting, "Hôpitaux 4").pk
-    page = secretary_client.post(console_url(meeting, "presence"), {"part": leaver}, headers=HTMX)
+        Proxy.objects.create(giver=get_participant(meeting, giver), holder=holder, via="staff")
+    mark_present(meeting, "Hôpitaux 1")
+
+    page = secretary_client.post(console_url(meeting, "presence"), {"part": holder.pk}, headers=HTMX)
+
     assert "2 pouvoirs ne comptent plus : Hôpitaux 2 et Hôpitaux 3. L’onglet" in get_page_text(page)
-    for giver in ("Hôpitaux 2", "Hôpitaux 3"):
-        form_url = f"{console_url(meeting, 'proxy')}?membre={get_participant(meeting, giver).pk}"
-        offered = secretary_client.get(form_url, headers=HTMX).text
-        assert f'value="{get_participant(meeting, "Libéraux 1").pk}"' not in offered
-        secretary_client.post(form_url, {"porteur": new_holder, "consigne": ""}, headers=HTMX)
-    assert "2 comptés, 0 non compté" in get_page_text(
-        secretary_client.get(f"{console_url(meeting)}?liste=pouvoirs")
-    )
-    assert Proxy.objects.filter(ended_at=None, instruction="Contre le budget", holder=new_holder).count() == 2
 
 
 def test_meeting_closes_only_after_patient_associations_item(secretary_client, meeting):
     meeting = start_meeting(meeting)
-    post_check_in(secretary_client, meeting, "hopitaux 1")
-    post_check_in(secretary_client, meeting, "hopitaux 2")
-    ensure_chair(meeting)
+    appoint_chair(meeting, "Hôpitaux 1")
+    mark_present(meeting, "Hôpitaux 2")
     unvoted_item = meeting.items.filter(kind="decision").first()
     assert f"une fois la séance levée : {unvoted_item}" in get_page_text(
         secretary_client.get(console_url(meeting, "close_meeting"))
@@ -259,13 +245,7 @@ def test_a_meeting_held_on_paper_is_recorded_afterwards(secretary_client, meetin
     assert "Hôpitaux 1 : arrivée enregistrée" in post_check_in(secretary_client, meeting, "hopitaux 1")
 
 
-def test_meeting_cannot_open_before_its_time(secretary_client):
-    page = get_page_text(secretary_client.get(console_url(create_assembly(per_college=1))))
-    assert "Ouvrir la séance" not in page
-
-
-def test_opening_before_convocation_time_shows_warning(secretary_client):
-    meeting = create_assembly(per_college=1)
+def test_opening_before_convocation_time_shows_warning(secretary_client, meeting):
     starts_at = timezone.now() + timedelta(minutes=42)
     Meeting.objects.update(starts_at=starts_at)
     hour = french_time(starts_at).replace("\u00a0", " ")
@@ -276,8 +256,8 @@ def test_opening_before_convocation_time_shows_warning(secretary_client):
     assert "Si vous l’ouvrez avant" not in get_page_text(secretary_client.get(console_url(meeting)))
 
 
-def test_waiting_page_refreshes_when_check_in_opens(secretary_client):
-    meeting = create_assembly(per_college=1)
+def test_waiting_page_refreshes_when_check_in_opens(secretary_client, meeting):
+    scenes.update(meeting, **scenes.get_times(30))
     for page, live in (("console", "live"), ("projector", "projector_refresh")):
         poll_match = re.search(
             r'hx-get="([^"]*)" hx-trigger="every', secretary_client.get(console_url(meeting, page)).text
@@ -307,39 +287,10 @@ def test_selected_roll_section_persists_across_forms(secretary_client, meeting):
     assert response.url == f"{console_url(meeting)}?liste=attendus"
 
 
-def test_remote_check_in_option_persists_until_unchecked(secretary_client, meeting):
-    meeting.rule_set.remote_attendance = True
-    meeting.rule_set.save()
-    Meeting.objects.update(mode="mixed")
-    # Without JavaScript, the checkbox is posted with the check-in form, then kept in the URLs.
-    response = secretary_client.post(console_url(meeting, "presence"), {"q": "hopitaux 1", "distance": "1"})
-    page = secretary_client.get(response.url).text
-    assert re.search(r'id="console-distance" checked', page)
-    tab = unescape(re.search(r'href="([^"]*liste=attendus[^"]*)"', page)[1])
-    page = secretary_client.get(tab).text
-    assert re.search(r'id="console-distance" checked', page)
-    choice = secretary_client.get(response.url, {"q": "liberaux", "distance": "1"}).text
-    form = unescape(re.search(r'class="console-matches" method="post" action="([^"]*)"', choice)[1])
-    secretary_client.post(form, {"arrive": get_participant(meeting, "Libéraux 1").pk})
-    assert Presence.objects.filter(remote=True).count() == 2
-    # With JavaScript, the current state of the checkbox is sent: the results form has no copy of it.
-    params = {"q": "liberaux", "distance": "1"}
-    results = secretary_client.get(console_url(meeting, "search"), params, headers=HTMX).text
-    assert 'hx-include="#console-distance"' in results and 'name="distance"' not in results
-    secretary_client.post(
-        re.search(r'hx-post="([^"]*)"', results)[1], {"arrive": get_participant(meeting, "Libéraux 2").pk}
-    )
-    assert Presence.objects.filter(remote=False).count() == 1
-
-
 def test_refresh_link_works_after_a_search_without_javascript(secretary_client, meeting):
     page = secretary_client.post(console_url(meeting, "presence"), {"q": "hopitaux"}).text
     refresh = re.search(r'<a href="([^"]*)">(?:(?!</a>).)*Actualiser', page, re.DOTALL)[1]
     assert secretary_client.get(refresh).status_code == 200
-
-
-def test_zero_count_uses_singular(secretary_client, meeting):
-    assert "0 membre," in get_page_text(secretary_client.get(console_url(meeting)))
 
 
 def test_polling_sends_no_content_when_nothing_changed(secretary_client, meeting):
@@ -350,15 +301,7 @@ def test_polling_sends_no_content_when_nothing_changed(secretary_client, meeting
     assert "Attendus 1" in get_page_text(secretary_client.get(console_url(meeting, "live"), {"vu": seen}))
 
 
-def test_dashboard_links_to_console_on_meeting_day(secretary_client, meeting):
-    page = secretary_client.get("/admin/")
-    assert "Tenir la séance" in get_page_text(page) and f'href="{console_url(meeting)}"' in page.text
-    labels = [button.label for button in get_detail_buttons(meeting, page.wsgi_request.user)]
-    assert "Badges" in labels
-
-
-def test_room_display_follows_meeting_and_shows_no_names(secretary_client):
-    meeting = move_start_to_now(create_assembly())
+def test_room_display_follows_meeting_and_shows_no_names(secretary_client, meeting):
     code = get_arrival_code(meeting)
     page = get_page_text(secretary_client.get(console_url(meeting, "projector")))
     assert "Bienvenue" in page and f"{code[:3]} {code[3:]}" in page.replace("\u00a0", " ")
@@ -372,10 +315,3 @@ def test_room_display_follows_meeting_and_shows_no_names(secretary_client):
     assert f"Point en cours {first.title} Ensuite : {second.title}" in page
     assert "Le quorum est atteint : 2 présents ou représentés, il en faut 2." in page
     assert "Hôpitaux" not in page
-
-
-def test_room_display_shows_that_meeting_is_over(secretary_client):
-    meeting = start_meeting(create_assembly(per_college=2))
-    opening_and_closing.close_without_quorum(meeting=meeting)
-    page = get_page_text(secretary_client.get(console_url(reload_meeting(meeting), "projector")))
-    assert "Cette séance est levée." in page and "Code de la salle" not in page

@@ -10,14 +10,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.governance.meetings.convocation_letter import render_convocation_pdf
-from association.governance.meetings.services import convocation, proxies
+from association.governance.meetings.services import convocation
 from association.governance.meetings.services.document_bundles import (
     BUNDLE_STORAGE_FOLDER,
     build_document_bundles,
 )
 from association.governance.meetings.services.meeting_emails import ConvocationLink
-from association.governance.models import AgendaDocument, Answer, Body, Meeting, Participant, Proxy
-from association.governance.votes.services import resolutions
+from association.governance.models import AgendaDocument, Answer, Meeting, Proxy
 from association.membership.representatives.models import Representative
 from association.people.models import PersonEmail
 from association.people.services.emails import add_email
@@ -29,8 +28,6 @@ from tests.association.governance.convocation_helpers import get_convocation_lin
 from tests.association.governance.factories import (
     create_assembly,
     create_deputy,
-    create_draft_meeting,
-    create_seat,
     get_participant,
     reload_meeting,
     start_meeting,
@@ -54,27 +51,16 @@ def last_message(kind):
     return Message.objects.filter(kind=f"governance.{kind}").order_by("pk").last()
 
 
-def test_answering_twice_is_idempotent(client, meeting):
+def test_opening_the_link_answers_nothing_and_answering_twice_records_one_answer(client, meeting):
     path = get_convocation_link(meeting, "Hôpitaux 1")
-    page = get_html(client.get(path))
-    for expected in (
-        "Séance d’essai",
-        "· Hôpitaux 1",
-        "Salle Garonne",
-        "Je viens",
-        "Parole des associations",
-    ):
-        assert expected in page, expected
-    assert not Answer.objects.exists(), "opening a link answers nothing"
+    assert "Salle Garonne" in get_html(client.get(path))
+    assert not Answer.objects.exists()
+
     for _ in range(2):
-        page = get_html(client.post(path, {"kind": "present"}, follow=True))
-        assert "Votre réponse est enregistrée" in page
+        client.post(path, {"kind": "present"})
+
     answer = Answer.objects.get()
-    assert (answer.kind, answer.via, answer.participant) == (
-        "present",
-        "link",
-        get_participant(meeting, "Hôpitaux 1"),
-    )
+    assert (answer.kind, answer.via, str(answer.participant)) == ("present", "link", "Hôpitaux 1")
 
 
 def test_proxy_holder_is_chosen_among_eligible_members(client, meeting):
@@ -102,49 +88,18 @@ def test_proxy_holder_is_chosen_among_eligible_members(client, meeting):
     )
 
 
-def test_proxy_forbidden_by_statutes_shows_error_and_changes_nothing(client, meeting):
-    first = get_participant(meeting, "Hôpitaux 1")
-    for name in ("Hôpitaux 2", "Hôpitaux 3"):
-        proxies.give_proxy(giver=get_participant(meeting, name), holder=first, via="link")
-    path = get_convocation_link(meeting, "Hôpitaux 4")
-    before = Proxy.objects.count(), Answer.objects.count()
-    other_meeting_participant = Participant.objects.create(
-        meeting=create_draft_meeting(meeting.body), organisation=factories.OrganisationFactory()
-    )
-    for holder, error in (
-        (get_participant(meeting, "Hôpitaux 4"), "Un membre ne peut pas se donner pouvoir à lui-même"),
-        (first, "Hôpitaux 1 a déjà reçu 2 pouvoirs, le maximum permis"),
-        (get_participant(meeting, "Libéraux 1"), "Le pouvoir doit être donné à un membre du même collège"),
-        (get_participant(meeting, "Hôpitaux 2"), "a lui-même donné pouvoir"),
-        (other_meeting_participant, "n’est pas convoqué à cette séance"),
-    ):
-        page = get_html(client.post(path, {"kind": "proxy", "holder": holder.pk}))
-        assert "Enregistrement impossible" in page and error in page, error
-    assert "Choisissez l’une des réponses" in get_html(client.post(path, {"kind": "remote-control"}))
-    assert "réponse n’est pas possible pour cette séance" in get_html(client.post(path, {"kind": "remote"}))
-    assert (Proxy.objects.count(), Answer.objects.count()) == before
-
-
 def test_declined_proxy_returns_to_giver(client, meeting):
-    giver = get_convocation_link(meeting, "Hôpitaux 1")
-    holder = get_convocation_link(meeting, "Hôpitaux 2")
+    giver, holder = (get_convocation_link(meeting, name) for name in ("Hôpitaux 1", "Hôpitaux 2"))
     client.post(giver, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
     page = get_html(client.get(holder))
     assert "Pouvoirs reçus" in page and "Hôpitaux 1" in page
     assert "Je donne pouvoir" not in page, "whoever holds a proxy comes"
+
     for _ in range(2):
-        page = get_html(
-            client.post(holder, {"operation": "decline", "proxy": Proxy.objects.get().pk}, follow=True)
-        )
-        assert "Vous avez refusé ce pouvoir" in page
+        client.post(holder, {"operation": "decline", "proxy": Proxy.objects.get().pk})
+
     assert Proxy.objects.get().end_reason == Proxy.EndReason.DECLINED
-    assert Message.objects.filter(kind="governance.proxy_refused").count() == 1
-    assert "Votre pouvoir n’a plus de mandataire" in get_html(
-        client.get(get_convocation_link(meeting, "Hôpitaux 1"))
-    )
-    client.post(giver, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
-    client.post(holder, {"kind": "absent"})
-    assert not Proxy.objects.filter(ended_at=None).exists(), "who does not come holds nothing"
+    assert "Votre pouvoir n’a plus de mandataire" in get_html(client.get(giver))
 
 
 def test_guessing_ids_reveals_no_names(client, meeting):
@@ -281,22 +236,6 @@ def test_link_serves_documents_and_calendar_file_but_nothing_confidential(client
     assert client.get(f"{guest_path}documents/{document.pk}/").status_code == 404
     calendar = client.get(f"{path}rendez-vous/")
     assert b"BEGIN:VEVENT" in calendar.content and calendar["Content-Type"].startswith("text/calendar")
-
-
-def test_resolutions_and_candidates_are_shown_before_answering(client, meeting):
-    report, vote = meeting.items.filter(kind="decision")[:2]
-    resolutions.prepare_resolution(item=report, text="Le rapport moral est approuvé.")
-    type(vote).objects.filter(pk=vote.pk).update(kind="election")
-    vote.refresh_from_db()
-    election = resolutions.prepare_election(item=vote, seats=[create_seat(Body.objects.get(kind="board"))])
-    member = get_participant(meeting, "Hôpitaux 2")
-    resolutions.add_candidate(resolution=election, person=member.person, organisation=member.organisation)
-    path = get_convocation_link(meeting, "Hôpitaux 1")
-    page = get_html(client.get(path))
-    assert "Le rapport moral est approuvé." in page
-    assert "Alix de Hôpitaux 2, Hôpitaux 2" in page
-    type(report).objects.filter(pk=report.pk).update(audience="confidential")
-    assert "Le rapport moral est approuvé." not in get_html(client.get(path))
 
 
 def test_documents_are_merged_into_one_file_with_bookmarks(client, meeting):

@@ -28,6 +28,7 @@ from tests.association.governance.factories import (
 )
 from tests.association.governance.vote_helpers import create_resolution
 from tests.factories import create_person
+from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
 
@@ -35,20 +36,15 @@ DELEGATE = Delegate("Inès Roux", "directrice adjointe", "ines@chu.invalid")
 DIRECTOR_EMAIL = "directeur@membres.invalid"
 
 
-@pytest.fixture
-def draft():
-    """A draft assembly of four members. One director represents the first two."""
+@shared_fixture
+def meeting():
+    """An assembly of four members. One director represents the first two."""
     meeting = create_assembly(colleges=["Hôpitaux"], convened=False)
     director = create_person(first_name="Paul", last_name="Double", email=DIRECTOR_EMAIL)
     rows = Representative.objects.filter(organisation__display_name__in=["Hôpitaux 1", "Hôpitaux 2"])
     rows.update(person=director)
-    return meeting
-
-
-@pytest.fixture
-def meeting(draft):
-    convocation.convene(meeting=draft)
-    return reload_meeting(draft)
+    convocation.convene(meeting=meeting)
+    return reload_meeting(meeting)
 
 
 def announce(meeting, name, delegate=DELEGATE):

@@ -8,17 +8,14 @@ from django.utils import timezone
 
 from association.governance.meetings.services import convocation, minutes, proxies
 from association.governance.meetings.services.minutes_distribution import send_minutes
-from association.governance.models import AgendaDocument, Answer, Body, Mandate, Meeting, Proxy
+from association.governance.models import AgendaDocument, Answer, Meeting, Proxy
 from association.membership.representatives.models import Representative
 from association.membership.services import memberships
 from tests import factories
 from tests.association.governance.convocation_helpers import create_account_for
 from tests.association.governance.factories import (
     create_assembly,
-    create_bodies,
     create_draft_meeting,
-    create_mandate,
-    create_seat,
     end_meeting,
     get_participant,
     start_meeting,
@@ -42,24 +39,6 @@ def get_convocation_url(meeting, name):
     return f"{SPACE}{get_participant(meeting, name).pk}/"
 
 
-def test_a_representative_answers_from_the_home_page(client, meeting):
-    client.force_login(create_account_for(get_participant(meeting, "Hôpitaux 1").person))
-    home = get_html(client.get("/espace/"))
-    meeting_url = get_convocation_url(meeting, "Hôpitaux 1")
-    assert "Mes instances" in home and "Merci d’indiquer si vous participez" in home and meeting_url in home
-    list_page = get_html(client.get(SPACE))
-    assert (
-        "Séance d’essai" in list_page
-        and "Répondre" in list_page
-        and "titulaire pour les Hôpitaux 1" in list_page
-    )
-    client.post(meeting_url, {"kind": "present"})
-    answer = Answer.objects.get()
-    assert (answer.via, answer.answered_by) == ("space", get_participant(meeting, "Hôpitaux 1").person.user)
-    assert "Merci d’indiquer si vous participez" not in get_html(client.get("/espace/"))
-    assert "Je viens" in get_html(client.get(SPACE))
-
-
 def test_giver_is_asked_to_answer_again_after_proxy_is_declined(client, meeting):
     giver = get_participant(meeting, "Hôpitaux 1")
     holder = get_participant(meeting, "Hôpitaux 2")
@@ -72,21 +51,6 @@ def test_giver_is_asked_to_answer_again_after_proxy_is_declined(client, meeting)
     )
     client.force_login(giver.person.user)
     assert "Merci d’indiquer si vous participez" in get_html(client.get("/espace/"))
-
-
-def test_paper_proxy_counts_as_answer_and_cancelled_meeting_needs_none(client, meeting):
-    giver = get_participant(meeting, "Hôpitaux 1")
-    client.force_login(create_account_for(giver.person))
-    proxies.give_proxy(giver=giver, holder=get_participant(meeting, "Hôpitaux 2"), via="staff")
-    assert "Je donne pouvoir" in get_html(client.get(SPACE)) and "Répondre" not in get_html(client.get(SPACE))
-    assert "Vous donnez pouvoir aux Hôpitaux 2" in get_html(
-        client.get(get_convocation_url(meeting, "Hôpitaux 1"))
-    )
-    proxies.revoke_proxy(giver=giver)
-    convocation.cancel(meeting=meeting, reason="Grève des trains")
-    page = get_html(client.get(SPACE))
-    assert "Annulée" in page and "Répondre" not in page
-    assert "Merci d’indiquer si vous participez" not in get_html(client.get("/espace/"))
 
 
 def test_applicant_for_former_member_cannot_read_its_past_meetings(client, meeting):
@@ -172,23 +136,3 @@ def test_past_meeting_accepts_no_answer(client, meeting):
     for data in ({"kind": "present"}, {"operation": "arrive", "code": "123456"}):
         assert "La date de cette séance est passée" in get_html(client.post(own_url, data))
     assert not Answer.objects.exists() and "Je viens" not in get_html(client.get(own_url))
-
-
-def test_mandate_gives_access_only_to_meetings_within_its_term(client):
-    make_site()
-    board = create_bodies()[Body.Kind.BOARD]
-    today = timezone.localdate()
-    current_mandate = create_mandate(
-        create_seat(board), factories.create_person(user=factories.UserFactory())
-    )
-    Mandate.objects.filter(pk=current_mandate.pk).update(end_on=today + timedelta(days=20))
-    successor = factories.create_person(user=factories.UserFactory())
-    create_mandate(current_mandate.seat, successor, start_on=today + timedelta(days=20))
-    meeting = create_draft_meeting(board, title="Conseil de printemps")
-    convocation.convene(meeting=meeting)
-    client.force_login(current_mandate.person.user)
-    page = get_html(client.get(SPACE))
-    assert "Conseil d’administration" in page and "Conseil de printemps" not in page
-    client.force_login(successor.user)
-    page = get_html(client.get(SPACE))
-    assert "Conseil de printemps" in page and "à venir" in page

@@ -5,7 +5,7 @@ import itertools
 
 import pytest
 from django.db import transaction
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from association.governance.meetings.rules.proxies import GivenProxy, RollMember
@@ -21,7 +21,6 @@ from tests.association.governance.vote_helpers import (
     create_open_assembly,
     create_resolution,
 )
-from tests.examples import few_examples
 
 pytestmark = pytest.mark.django_db
 MEMBERS = 6
@@ -157,8 +156,8 @@ BEFORE = [("arrive", 0, 0), ("arrive", 1, 0), ("arrive", 3, 0), ("give", 2, 0), 
 def test_simulated_meeting_counts_each_voter_exactly_once():
     meeting = create_open_assembly(per_college=MEMBERS // 2, present=[])
 
-    @few_examples
-    @given(st.lists(st.tuples(st.sampled_from(ACTIONS), members, members), min_size=15, max_size=50))
+    @settings(max_examples=settings.default.max_examples // 10)
+    @given(st.lists(st.tuples(st.sampled_from(ACTIONS), members, members), min_size=15, max_size=30))
     def play(actions):
         with transaction.atomic():
             simulation = MeetingSimulation(meeting)

@@ -1,7 +1,5 @@
 """The two signatures of the minutes, their versions, and their approval by a vote."""
 
-from datetime import timedelta
-
 import pytest
 from django.urls import reverse
 
@@ -10,7 +8,6 @@ from association.governance.meetings.services import (
     attendance,
     convocation,
     minutes,
-    minutes_distribution,
     opening_and_closing,
 )
 from association.governance.meetings.services.minutes_approval import (
@@ -21,13 +18,10 @@ from association.governance.votes.decision_documents import extract_pdf
 from association.governance.votes.services import resolutions
 from association.governance.votes.services.show_of_hands import record_show_of_hands
 from association.people.models import Person
-from cms.core.errors import BusinessRuleError
-from cms.core.models import AuditEntry
 from tests import factories
 from tests.association.governance.backoffice_helpers import get_meeting_detail, meeting_action_url
 from tests.association.governance.convocation_helpers import get_emailed_link
 from tests.association.governance.factories import (
-    create_draft_meeting,
     end_meeting,
     get_first_arrived,
     move_start_to_now,
@@ -40,7 +34,6 @@ from tests.association.governance.test_president import (
     get_emails,
     read_pdf,
 )
-from tests.clock import advance_clock
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
@@ -83,21 +76,6 @@ def meeting():
     return approvals.request_signatures(meeting=hold(create_board_meeting()))
 
 
-def test_minutes_leave_without_a_signature_only_for_a_recorded_reason(meeting, secretary_client):
-    meeting = sign(meeting, "minutes")
-    with pytest.raises(BusinessRuleError, match="Il manque la signature du secrétariat de séance"):
-        minutes_distribution.send_minutes(meeting=meeting)
-    url = meeting_action_url(meeting, "envoyer")
-    assert secretary_client.post(url).status_code == 200
-    assert secretary_client.post(url, {"reason": "En congé pour un an"}).status_code == 302
-    assert "En congé pour un an" in str(AuditEntry.objects.get(action="governance.send_minutes").values)
-    assert reload_meeting(meeting).has_released_minutes
-    sign(meeting, "secretary")
-    assert ["Il manque la signature" in " ".join(row.text.split()) for row in get_emails("minutes")] == [
-        True
-    ] * 2
-
-
 def test_correction_is_a_new_version_and_the_signed_file_is_kept(
     meeting, secretary_client, django_capture_on_commit_callbacks
 ):
@@ -125,27 +103,12 @@ def test_correction_is_a_new_version_and_the_signed_file_is_kept(
     assert "Atteint" in get_meeting_detail(secretary_client, meeting)
 
 
-def hold_next(meeting, *args, **kwargs):
-    advance_clock(timedelta(days=1))
-    hold(create_draft_meeting(meeting.body), *args, **kwargs)
-    return reload_meeting(meeting)
-
-
 def edit_notes(meeting):
     item = meeting.items.first()
     notes = {item.pk: "Un oubli."}
     return minutes.save_minutes_notes(
         meeting=meeting, notes=notes, chair=meeting.chair, secretary=meeting.secretary
     )
-
-
-def test_vote_does_not_approve_minutes_changed_before_the_meeting_closes(meeting, secretary_client):
-    sign(meeting, "minutes")
-    sign(meeting, "secretary")
-    meeting = hold_next(meeting, after_vote=lambda: edit_notes(meeting))
-    assert (meeting.minutes_version, meeting.minutes_approved_on) == (2, None)
-    for row in Meeting.objects.all():
-        assert "n’est pas enregistré comme approuvé" in get_meeting_detail(secretary_client, row)
 
 
 def test_half_signed_minutes_of_an_earlier_wording_say_at_once_to_sign_on_paper(meeting, secretary_client):

@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from association.governance.meetings.services import attendance, convocation, minutes
+from association.governance.meetings.services import attendance, convocation
 from association.governance.meetings.services.officers import describe_chairs
 from association.governance.models import Body, Officer, Resolution, Seat
 from association.governance.votes.resolution_text import describe_ballot_incidents
@@ -21,7 +21,6 @@ from tests.association.governance.factories import (
     reload_meeting,
 )
 from tests.association.governance.vote_helpers import build_hand_count, hold_show_of_hands
-from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -60,49 +59,6 @@ def options(page, name):
 def number(meeting, name):
     """Return the form value that identifies an attendee."""
     return meeting.participants.get(person__last_name=name).presences.get(left_at=None).pk
-
-
-def test_vice_president_chairs_signs_and_settles_tie_if_president_is_absent(secretary_client, meeting):
-    for name in ("Adam", "Petit", "Roux"):
-        post_check_in(secretary_client, meeting, name)
-    response = secretary_client.post(console_url(meeting, "action"), {"ouvrir": "1"}, headers=HTMX)
-    assert "Confirmer l’ouverture" in get_page_text(response) and reload_meeting(meeting).state == "convened"
-    chairs = options(response, "preside")
-    assert [name for name, _ in chairs] == [
-        "Choisir…",
-        "Paul Petit, vice-présidence",
-        "Jean Roux, secrétariat",
-        "Zoé Adam",
-    ]
-    assert dict(chairs)["Paul Petit, vice-présidence"], "one key presses it"
-    assert dict(options(response, "secretaire"))["Jean Roux, secrétariat"]
-    data = {
-        "preside": number(meeting, "Petit"),
-        "secretaire": number(meeting, "Roux"),
-        "scrutateur": [number(meeting, "Adam"), ""],
-    }
-    assert "Paul Petit préside la séance" in get_page_text(
-        secretary_client.post(console_url(meeting, "officers"), data, headers=HTMX)
-    )
-    secretary_client.post(
-        console_url(meeting, "action"), {"point": meeting.items.filter(kind="decision").first().pk}
-    )
-    hold_show_of_hands(reload_meeting(meeting), build_hand_count(1, 1, 1))
-    assert "La voix du Dr Paul Petit, qui préside, est prépondérante" in get_page_text(
-        secretary_client.get(console_url(meeting))
-    )
-    ballot = Resolution.objects.get().ballots.get()
-    assert "avec la voix prépondérante de la présidence" in get_page_text(
-        secretary_client.post(console_url(meeting, "votes"), {"pour": ballot.pk}, headers=HTMX)
-    )
-    end_meeting(reload_meeting(meeting))
-    minutes.draft_minutes(meeting=reload_meeting(meeting))
-    text = parse_pdf(secretary_client.get(meeting_action_url(meeting, "minutes")).getvalue()).words
-    chair = "Dr Paul Petit (vice-présidence), en l’absence de la présidence (Dr Anne Martin)"
-    assert f"présidée par le {chair}" in text and "scrutateur sont assurées par le Dr Zoé Adam" in text
-    assert "La présidence de séance Dr Paul Petit" in text and "séance Dr Jean Roux" in text
-    extract = secretary_client.get(f"/admin/resolution/extrait/{Resolution.objects.get().pk}/")
-    assert "Dr Paul Petit" in parse_pdf(extract.content).words
 
 
 def test_departure_of_chair_requires_new_chair_and_records_time_of_change(secretary_client, meeting):

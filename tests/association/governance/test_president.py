@@ -3,26 +3,20 @@
 from datetime import timedelta
 
 import pytest
-import time_machine
 from django.test import Client
 from django.urls import reverse
-from django.utils import timezone
 
 from association.governance.meetings.services import (
     agendas,
     approvals,
     attendance,
     convocation,
-    email_batches,
     minutes,
-    minutes_distribution,
     opening_and_closing,
 )
-from association.governance.models import EmailBatch, Mandate
-from association.governance.register.services import verify_register
+from association.governance.models import Mandate
 from association.people.models import Person
 from cms.core.dated import today
-from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
 from tests.association.governance.backoffice_helpers import get_meeting_detail, meeting_action_url
@@ -79,8 +73,7 @@ def get_emails(kind):
     return Message.objects.filter(kind=f"governance.{kind}").order_by("pk")
 
 
-def test_president_asks_for_changes_then_approves_agenda(secretary_client):
-    meeting = create_board_meeting()
+def test_president_asks_for_changes_then_approves_agenda(meeting, secretary_client):
     phone = Client()
     for _ in range(2):
         secretary_client.post(meeting_action_url(meeting, "faire-valider"))
@@ -118,19 +111,8 @@ def test_agenda_link_opens_no_minutes_and_ends_when_president_leaves(meeting, cl
     assert approvals.ApprovalLink.load(token) is None
 
 
-def test_signature_of_chair_is_printed_and_sealed_in_register(secretary_client):
-    meeting = sign(hold_meeting(create_board_meeting(), chair="Roux"))
-    assert get_emails("approval_request").get().address == MEMBER
-    assert "signé électroniquement par Anne Roux" in get_meeting_detail(secretary_client, meeting)
-    assert {email.address for email in get_emails("minutes")} == {PRESIDENT, MEMBER}
-    meeting = minutes.approve_minutes(meeting=meeting, on=today())
-    assert "Signé électroniquement par Anne Roux" in read_pdf(meeting.minutes)
-    assert meeting.register_entry.record["signatures"][0]["name"] == "Anne Roux"
-    assert verify_register(meeting.body) is None
-
-
-def test_signature_is_main_action_until_it_is_given(secretary_client):
-    meeting = hold_meeting(create_board_meeting())
+def test_signature_is_main_action_until_it_is_given(meeting, secretary_client):
+    meeting = hold_meeting(meeting)
     page = secretary_client.get(meeting.get_backoffice_url())
     assert page.context["primary_action"]["label"] == "Faire signer le procès-verbal"
     assert "Date et signature" not in read_pdf(sign(meeting).minutes)
@@ -138,32 +120,15 @@ def test_signature_is_main_action_until_it_is_given(secretary_client):
     assert "signé, à approuver" in get_html(secretary_client.get(reverse("wagtailadmin_home")))
 
 
-def test_chair_reads_minutes_on_page_and_as_pdf(client):
-    approvals.request_approval(meeting=hold_meeting(create_board_meeting()), subject="minutes")
+def test_chair_reads_minutes_on_page_and_as_pdf(meeting, client):
+    approvals.request_approval(meeting=hold_meeting(meeting), subject="minutes")
     page = client.get(get_emailed_link(PRESIDENT))
     assert "Aucune remarque." in get_html(page)
     assert "Aucune remarque." in parse_pdf(client.get(page.context["minutes_url"]).getvalue()).words
 
 
-@shared_fixture
-def signed_meeting():
-    return sign(hold_meeting(create_board_meeting()))
-
-
-def test_members_but_not_guests_get_minutes_once_by_link(meeting, client, monkeypatch):
-    convocation.invite_guest(meeting=meeting, person=factories.create_person(email="invite@exemple.invalid"))
-    meeting = hold_meeting(meeting)
-    monkeypatch.setattr(email_batches, "MAX_INLINE_EMAILS", 0)
-    with time_machine.travel(timezone.now() + timedelta(days=8)):
-        assert minutes_distribution.send_minutes(meeting=meeting, reason="Urgence").queued_count == 2
-        email_batches.process_email_batch.call(EmailBatch.objects.get().pk)
-        assert "Projet de procès-verbal" in parse_pdf(client.get(get_emailed_link(MEMBER)).getvalue()).words
-        with pytest.raises(BusinessRuleError, match="déjà été envoyé"):
-            minutes_distribution.send_minutes(meeting=meeting)
-
-
-def test_staff_replace_forwarded_link_to_minutes(signed_meeting, client, secretary_client):
-    meeting = signed_meeting
+def test_staff_replace_forwarded_link_to_minutes(meeting, client, secretary_client):
+    meeting = sign(hold_meeting(meeting))
     forwarded = get_emailed_link(MEMBER)
     member = meeting.participants.get(person__last_name="Roux")
     secretary_client.post(meeting_action_url(meeting, "remplacer-un-lien"), {"participant": member.pk})

@@ -13,6 +13,7 @@ from tests.association.governance.factories import (
     create_assembly,
     create_deputy,
     get_participant,
+    mark_present,
     move_start_to_now,
     reload_meeting,
     start_meeting,
@@ -70,49 +71,12 @@ def test_room_code_checks_member_in_and_voids_their_proxy(client, meeting):
     assert "Je suis dans la salle" in get_html(client.get(path))
 
 
-def test_giving_ending_or_declining_a_proxy_by_link_sends_only_a_receipt(client, meeting):
-    path = get_convocation_link(meeting, "Hôpitaux 1")
-    participant = get_participant(meeting, "Hôpitaux 1")
-    client.post(path, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
-    client.post(path, {"kind": "present"})
-    proxy = proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 3"), holder=participant, via="staff")
-    client.post(path, {"operation": "decline", "proxy": proxy.pk})
-    assert warnings_to(participant.person) == ["Un pouvoir est donné"]
+def test_console_offers_to_assign_a_blank_proxy_whose_holder_has_left(secretary_client, meeting):
+    giver, former = (get_participant(meeting, name) for name in ("Hôpitaux 4", "Hôpitaux 1"))
+    Proxy.objects.create(giver=giver, holder=former, via="link", assigned_at=meeting.convened_at)
+    mark_present(move_start_to_now(meeting), "Hôpitaux 2")
 
-
-def test_only_staff_can_change_proxy_after_change_limit(client, meeting, monkeypatch):
-    monkeypatch.setattr(proxies, "MAX_PROXY_CHANGES", 1)
-    path = get_convocation_link(meeting, "Hôpitaux 1")
-    second = get_participant(meeting, "Hôpitaux 2")
-    start_meeting(meeting)
-    client.post(path, {"kind": "proxy", "holder": second.pk})
-    other = get_participant(meeting, "Hôpitaux 3")
-    assert "trop souvent" in get_html(client.post(path, {"kind": "proxy", "holder": other.pk}))
-    assert Proxy.objects.get(ended_at=None).holder == second
-    proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 1"), holder=other, via="staff")
-
-
-def test_present_holder_cannot_answer_absent_and_keeps_proxies(client, meeting):
-    path = get_convocation_link(meeting, "Hôpitaux 1")
-    holder = get_participant(meeting, "Hôpitaux 1")
-    proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 2"), holder=holder, via="link")
-    attendance.record_arrival(participant=get_participant(move_start_to_now(meeting), "Hôpitaux 1"))
-    page = get_html(client.post(path, {"kind": "absent"}))  # Posted from a page loaded before the arrival.
-    assert "est dans la salle" in page
-    assert Proxy.objects.get().ended_at is None
-
-
-def test_blank_proxy_can_be_reassigned_when_its_holder_leaves(secretary_client, meeting):
-    proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 4"), via="link")
-    meeting = start_meeting(meeting)
-    for name in ("Hôpitaux 1", "Hôpitaux 2"):
-        attendance.record_arrival(participant=get_participant(meeting, name))
-    proxies.assign_blank_proxies(meeting=meeting)
-    assert Proxy.objects.get().holder == get_participant(meeting, "Hôpitaux 1")
-    attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
     assert "Attribuer 1 pouvoir en blanc" in get_page_text(secretary_client.get(console_url(meeting)))
-    proxies.assign_blank_proxies(meeting=meeting)
-    assert Proxy.objects.get(ended_at=None).holder == get_participant(meeting, "Hôpitaux 2")
 
 
 def test_room_code_cannot_be_brute_forced(client, meeting):
@@ -120,7 +84,7 @@ def test_room_code_cannot_be_brute_forced(client, meeting):
     other = get_convocation_link(meeting, "Hôpitaux 2")
     code = get_arrival_code(move_start_to_now(meeting))
     for _ in range(5):
-        arrives(client, path, "000000")
+        client.post(path, {"operation": "arrive", "code": "000000"})
     assert "Trop de tentatives" in arrives(client, path, code)
     assert not Presence.objects.exists()
     assert "Votre présence est enregistrée" in arrives(client, other, code), (

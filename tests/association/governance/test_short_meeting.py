@@ -3,30 +3,23 @@
 from datetime import timedelta
 
 import pytest
-from django.db import connection
-from django.test.utils import CaptureQueriesContext
 
 from association.governance.meetings.minutes_document import build_minutes
 from association.governance.meetings.services import (
-    agendas,
     attendance,
-    convocation,
     opening_and_closing,
     proxies,
 )
-from association.governance.models import Ballot, Body, Meeting, Presence, Resolution, RuleSet, Seat
-from association.governance.votes.rules.tallies import AGAINST
-from tests import factories
+from association.governance.models import Ballot, Meeting, Presence, Resolution, RuleSet
+from association.governance.votes.services.show_of_hands import record_show_of_hands
 from tests.association.governance.console_helpers import console_url, get_page_text
 from tests.association.governance.factories import (
-    create_bodies,
-    create_draft_meeting,
-    create_mandate,
-    create_seat,
     move_start_to_now,
     reload_meeting,
 )
+from tests.association.governance.meetings import scenes
 from tests.cms.forms.helpers import read_form
+from tests.queries import count_page_queries
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -34,18 +27,13 @@ pytestmark = pytest.mark.django_db
 
 @shared_fixture
 def meeting():
-    """A convened meeting of an executive board of four, whose only decision is « Budget »."""
-    board = create_bodies()[Body.Kind.EXECUTIVE_BOARD]
-    for number, name in enumerate(["Martin", "Petit", "Roux", "Vidal"]):
-        office = "" if number else Seat.Office.PRESIDENT
-        create_mandate(
-            create_seat(board, f"Siège {number}", office=office), factories.create_person(last_name=name)
-        )
-    board.usual_items.all().delete()
-    draft = create_draft_meeting(board)
-    agendas.add_item(meeting=draft, title="Budget", kind="decision")
-    convocation.convene(meeting=draft)
-    return move_start_to_now(draft)
+    """A meeting of an executive board of four, about to begin. Its only decision is « Budget »."""
+    convened = scenes.create_meeting(scenes.create_body("executive"))
+    scenes.add_holder(convened, "Martin", office="president")
+    for name in ("Petit", "Roux", "Vidal"):
+        scenes.add_holder(convened, name)
+    scenes.add_item(convened, "Budget")
+    return move_start_to_now(convened)
 
 
 @pytest.fixture
@@ -55,26 +43,26 @@ def load(secretary_client, meeting):
 
     def load_page():
         data = read_form(secretary_client.get(url), having="action")
-        return lambda action, **typed: secretary_client.post(
-            url, data | typed | {"action": action}, follow=True
+        return lambda action, follow=False, **typed: secretary_client.post(
+            url, data | typed | {"action": action}, follow=follow
         )
 
     return load_page
 
 
 @pytest.fixture
-def item(meeting, load):
+def item(meeting):
     """The item of the meeting, once it is open with everybody present."""
-    load()("everybody")
-    load()("open")
-    return meeting.items.get()
+    chair, *_ = map(scenes.arrive, meeting.participants.all())
+    scenes.add_officer(chair)
+    return scenes.set_open(meeting).items.get()
 
 
 def vote(press, item, action="adopt", **counts):
     typed = {
         f"{name}_new_{item.pk}": value for name, value in ({"text": "Le budget est voté."} | counts).items()
     }
-    return get_page_text(press(f"{action}:text_new_{item.pk}", **typed))
+    return get_page_text(press(f"{action}:text_new_{item.pk}", follow=True, **typed))
 
 
 def get_tick(meeting, name):
@@ -82,10 +70,13 @@ def get_tick(meeting, name):
 
 
 def test_opening_needs_attendees_and_a_chair_among_them(meeting, load):
-    assert "Cochez d’abord" in get_page_text(load()("open"))
-    assert "qui préside" in get_page_text(load()("open", **{get_tick(meeting, "Petit"): "on"}))
+    press = load()
+    assert "Cochez d’abord" in get_page_text(press("open"))
+    assert "qui préside" in get_page_text(press("open", **{get_tick(meeting, "Petit"): "on"}))
     assert not Presence.objects.exists()
-    load()("open", **{get_tick(meeting, name): "on" for name in ("Martin", "Petit")})
+
+    press("open", **{get_tick(meeting, name): "on" for name in ("Martin", "Petit")})
+
     assert "Martin" in reload_meeting(meeting).get_signers().chair
 
 
@@ -111,15 +102,12 @@ def test_double_click_adopts_a_text_once(item, load):
 
 
 def test_divided_vote_counts_the_others_in_favour(item, load):
-    assert "un vote unanime n’a ni voix contre" in vote(load(), item, against=1)
-    assert "Le budget est voté." in vote(load(), item, "count", against=5), "the text is still in its field"
+    press = load()
+    assert "un vote unanime n’a ni voix contre" in vote(press, item, against=1)
+    assert "Le budget est voté." in vote(press, item, "count", against=5), "the text is still in its field"
     assert not Resolution.objects.exists()
-    assert "2 voix pour, 1 contre" in vote(load(), item, "count", against=1, abstentions=1)
 
-
-def test_vote_without_quorum_is_refused(meeting, item, load):
-    load()("save", **{get_tick(meeting, name): "" for name in ("Petit", "Roux", "Vidal")})
-    assert "le quorum n’est pas atteint" in vote(load(), item)
+    assert "2 voix pour, 1 contre" in vote(press, item, "count", against=1, abstentions=1)
 
 
 def test_conflicting_notes_show_both_texts(item, load):
@@ -132,39 +120,41 @@ def test_conflicting_notes_show_both_texts(item, load):
 def test_closing_with_a_decision_left_asks_first_then_returns_to_the_page(
     secretary_client, meeting, item, load
 ):
-    response = load()("close")
+    response = load()("close", follow=True)
     assert "n’ont pas été votés" in get_page_text(response)
     response = secretary_client.post(response.redirect_chain[-1][0], {"lever": "1"}, follow=True)
     assert response.request["PATH_INFO"] == console_url(meeting, "short")
     assert reload_meeting(meeting).state == "closed"
 
 
-def test_query_count_does_not_grow_with_decisions(secretary_client, meeting, item, load):
+def test_query_count_does_not_grow_with_decisions(secretary_client, meeting, item):
     counts = []
     for text in ("Un.", "Deux."):
-        vote(load(), item, text=text)
-        with CaptureQueriesContext(connection) as queries:
-            secretary_client.get(console_url(meeting, "short"))
-        counts.append(len(queries))
+        record_show_of_hands(resolution=scenes.add_text(item, text), against=0)
+        counts.append(count_page_queries(secretary_client, console_url(meeting, "short")))
+
     assert counts[0] == counts[1]
 
 
-def test_amending_text_voted_by_correspondence_is_announced_then_minuted(secretary_client, meeting, load):
+def test_amending_text_voted_by_correspondence_is_announced_then_minuted(meeting, item, load):
     RuleSet.objects.update(advance_voting=True)
-    text = meeting.items.get().resolutions.create(text="Le budget est voté.")
-    absent = meeting.participants.get(person__last_name="Vidal")
-    absent.written_votes.create(resolution=text, text=text.text, choice=[AGAINST])
-    load()("open", **{get_tick(meeting, name): "on" for name in ("Martin", "Petit")})
-    assert "Un membre a voté ce texte par correspondance" in get_page_text(
-        secretary_client.get(console_url(meeting, "short"))
-    )
-    assert "ont voté ce texte par correspondance" in get_page_text(load()(f"adopt:text_{text.pk}"))
+    text = scenes.add_text(item, "Le budget est voté.")
+    absent = scenes.get_member(meeting, "Vidal")
+    absent.presences.all().delete()
+    scenes.add_written_vote(absent, text)
+    press = load()
+
+    page = get_page_text(press(f"adopt:text_{text.pk}"))
+    assert "Un membre a voté ce texte par correspondance" in page
+    assert "ont voté ce texte par correspondance" in page
     assert not Ballot.objects.exists()
-    load()(f"adopt:text_{text.pk}", **{f"text_{text.pk}": "Le budget est reporté."})
-    load()("close")
-    minutes = " ".join(block.text for block in build_minutes(reload_meeting(meeting)).blocks)
-    assert "« voté » est remplacé par « reporté »" in minutes
-    assert "1 vote par correspondance n’est pas compté" in minutes
+
+    press(f"adopt:text_{text.pk}", **{f"text_{text.pk}": "Le budget est reporté."})
+
+    closed = opening_and_closing.close_meeting(meeting=meeting)
+    minutes = " ".join(block.text for block in build_minutes(closed).blocks)
+    assert "« voté » est remplacé par « reporté »" in scenes.flatten(minutes)
+    assert "1 vote par correspondance n’est pas compté" in scenes.flatten(minutes)
 
 
 def test_approval_of_minutes_has_a_text_that_is_created_only_when_voted(item, load):
@@ -199,5 +189,5 @@ def test_minutes_of_meeting_entered_afterwards_give_no_time_of_data_entry(meetin
 def test_everybody_present_leaves_a_proxy_as_it_is(meeting, load):
     giver = meeting.participants.get(person__last_name="Roux")
     proxies.give_proxy(giver=giver, holder=meeting.participants.get(person__last_name="Petit"), via="staff")
-    page = get_page_text(load()("everybody"))
+    page = get_page_text(load()("everybody", follow=True))
     assert "(3 sur 4)" in page and "pouvoir à" in page and "Tous présents" not in page

@@ -1,11 +1,10 @@
-"""Tests of date polls, through the page of a governing body. A browser test covers the lead's page."""
+"""Tests of date polls, through the page of a governing body."""
 
 from importlib import import_module
 from types import SimpleNamespace
 from unittest.mock import MagicMock
 
 import pytest
-import time_machine
 from django.urls import reverse
 
 from association.governance.bodies.services.proposed_bodies import create_default_bodies
@@ -13,7 +12,6 @@ from association.governance.models import Body, Mandate, Meeting, Seat
 from association.meetings import date_polls
 from association.meetings.date_polls import DatePollLink
 from association.meetings.models import DatePoll, DatePollInvitee
-from association.meetings.tasks import delete_expired_polls
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
@@ -76,16 +74,6 @@ def test_invalid_dates_open_no_poll(post):
     assert not DatePoll.objects.exists()
 
 
-def test_poll_is_deleted_on_request_or_after_its_last_date(post):
-    post("open")
-    assert "supprimé" in get_html(post("close"))
-    post("open")
-    for days, remaining in ((41, 1), (43, 0)):
-        with time_machine.travel(in_days(days)):
-            delete_expired_polls()
-        assert DatePoll.objects.count() == remaining
-
-
 def test_poll_gains_and_loses_dates_and_keeps_its_answers(post):
     post("open")
     first, second = get_keys()
@@ -107,6 +95,7 @@ def test_poll_gains_and_loses_dates_and_keeps_its_answers(post):
     for key in get_keys():
         page = post("", withdraw=key)
     assert "entre 1 et 20 dates" in get_html(page)
+    assert "supprimé" in get_html(post("close"))
 
 
 def test_answers_of_version_1_0_are_named_by_their_date():

@@ -1,12 +1,14 @@
 """What the minutes say. Two whole assemblies are in test_mixed_evening.py and test_weighted_minutes.py."""
 
 import re
+from io import BytesIO
 
 import pytest
 from django.utils import timezone
 from django.utils.text import capfirst
+from docx import Document
 
-from association.governance.meetings.minutes_document import render_minutes_pdf
+from association.governance.meetings.minutes_document import render_minutes_docx, render_minutes_pdf
 from association.governance.meetings.minutes_wording import format_body_complement
 from association.governance.meetings.services.opening_and_closing import (
     close_meeting,
@@ -164,3 +166,14 @@ def test_a_vote_gives_its_quorum_and_its_turnout_only_when_they_differ(assembly,
     assert "Le quorum est atteint : sur 4 membres ayant voix délibérative, 2 sont" in second
     assert "Participation : 1 votant sur 2." in second
     assert "a été annulé (Une page manque). Le projet suivant n’a pas été voté" in second
+
+
+def test_the_word_file_has_built_in_styles_and_room_to_sign(held):
+    held.items.update(notes="Adopté.\nMerci.")
+
+    document = Document(BytesIO(render_minutes_docx(held)))
+
+    styles = {paragraph.text: paragraph.style.name for paragraph in document.paragraphs}
+    cells = [cell.text for table in document.tables for row in table.rows for cell in row.cells]
+    assert (styles["Délibérations"], styles["Merci."]) == ("Heading 1", "Normal")
+    assert any("La présidence de séance" in cell and "Date et signature" in cell for cell in cells)

@@ -338,3 +338,11 @@ def test_declining_several_proxies_leaves_those_that_had_ended(assembly, albi, b
 
     assert (get_given(albi), get_given(cahors)) == ([(brive.pk, "declined")], [(brive.pk, "revoked")])
     assert (effects.actions, effects.emails) == (actions("end_proxy"), emails(proxy_refused="Albi"))
+
+
+def test_a_member_gives_no_proxy_to_itself_or_to_a_member_that_gave_its_own(albi, brive, cahors):
+    add_proxy(brive, cahors)
+
+    for holder, words in [(albi, "à lui-même"), (brive, "lui-même donné pouvoir")]:
+        with refusal(words):
+            proxies.give_proxy(giver=albi, holder=holder, via="link")

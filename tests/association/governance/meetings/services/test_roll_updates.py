@@ -19,6 +19,7 @@ from tests.association.governance.meetings.scenes import (
     actions,
     add_answer,
     add_ballot,
+    add_deputy,
     add_guest,
     add_past_presence,
     add_proxy,
@@ -529,3 +530,14 @@ def test_after_the_upgrade_from_plain_convocations_only_what_is_missing_is_sent(
 
     assert effects.emails == emails(invitation_withdrawn="Albi", **sent)
     assert not CalendarClient.from_outbox(get_address("Albi")).events
+
+
+def test_the_deputy_is_convened_once_the_holder_has_left(assembly, albi):
+    add_deputy(albi)
+    get_roles(albi).filter(kind="holder").delete()
+
+    with record_effects() as effects:
+        roll_updates.update_roll(meeting=assembly)
+
+    assert effects.emails == emails(convocation="Second")
+    assert describe(assembly) == []
