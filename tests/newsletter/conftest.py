@@ -13,6 +13,7 @@ from newsletter.sending.rules import CampaignAction
 from newsletter.sending.services.campaign_actions import apply_campaign_action
 from tests import factories
 from tests.cms.mail.smtp_server import run_smtp_server
+from tests.newsletter.own_servers import only_own_servers as only_own_servers
 from tests.public_site import make_site, publish
 from tests.shared_fixtures import shared_fixture
 

@@ -3,6 +3,7 @@ import pytest
 from cms.backoffice.roles import Role
 from tests.newsletter.conftest import newsletter as newsletter
 from tests.newsletter.conftest import site as site
+from tests.newsletter.own_servers import only_own_servers as only_own_servers
 
 
 @pytest.fixture

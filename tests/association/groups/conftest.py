@@ -6,6 +6,7 @@ import pytest
 
 from cms.backoffice.roles import Role
 from tests import factories
+from tests.newsletter.own_servers import only_own_servers as only_own_servers
 from tests.public_site import make_site
 from tests.shared_fixtures import shared_fixture
 

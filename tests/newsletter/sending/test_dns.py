@@ -1,7 +1,10 @@
 """Tests of the sending domain page: DNS checks and records to publish."""
 
+from unittest.mock import patch
+
 import pytest
 from django.urls import reverse
+from dns.exception import Timeout
 
 from cms.backoffice.roles import Role
 from cms.ops.jobs.models import Operation
@@ -18,35 +21,39 @@ GOOD = {
 }
 
 
-def states(records):
-    with local_resolver(records) as dns_resolver:
-        checks = dns.check_sending_domain("lettres.reseau.fr", "k1", "retours@reseau.fr", dns_resolver)
-    return [check.state for check in checks], checks
+def check_domain(records, domain="lettres.reseau.fr"):
+    """Return the four checks. The local server takes the place of the machine's name server."""
+    with local_resolver(records) as resolver, patch("dns.resolver.Resolver", return_value=resolver):
+        return dns.check_sending_domain(domain, "k1", "retours@reseau.fr")
+
+
+def get_states(records, **options):
+    return [check.state for check in check_domain(records, **options)]
 
 
 def test_correctly_configured_domain_passes():
-    results, checks = states(GOOD)
-    assert results == ["good"] * 4
+    checks = check_domain(GOOD)
+    assert [check.state for check in checks] == ["good"] * 4
     assert "un.reseau.fr" in checks[3].message
 
 
 def test_each_missing_record_is_reported():
-    for missing, position in zip(GOOD, range(4), strict=True):
-        results, _ = states({key: texts for key, texts in GOOD.items() if key != missing})
-        assert [index for index, state in enumerate(results) if state == "bad"] == [position]
+    for position, missing in enumerate(GOOD):
+        states = get_states({key: texts for key, texts in GOOD.items() if key != missing})
+        assert [index for index, state in enumerate(states) if state == "bad"] == [position]
 
 
-def test_domain_authorizing_no_sender_fails():
-    check_states, _ = states(GOOD | {("reseau.fr", "TXT"): ['"v=spf1 -all"']})
-    assert check_states[0] == "bad"
+def test_dmarc_policy_comes_from_the_parent_only_for_a_subdomain_that_has_none():
+    own_policy = {("_dmarc.lettres.reseau.fr", "TXT"): ['"v=DMARC1; p=none"']}
+    assert get_states(GOOD | own_policy)[2] == "warning"
+    registry_policy = {("_dmarc.fr", "TXT"): ['"v=DMARC1; p=reject"']}
+    assert get_states(registry_policy, domain="reseau.fr")[2] == "bad"
 
 
-@pytest.mark.slow
-def test_unresponsive_dns_gives_only_warnings(monkeypatch):
-    monkeypatch.setattr(dns, "DNS_TIMEOUT_SECONDS", 0.2)
-    with local_resolver(GOOD) as dns_resolver:
-        dns_resolver.port = 9  # Nothing listens on this port.
-        checks = dns.check_sending_domain("lettres.reseau.fr", "k1", "retours@reseau.fr", dns_resolver)
+def test_unresponsive_dns_gives_only_warnings():
+    with patch("dns.resolver.Resolver") as resolver_class:
+        resolver_class.return_value.resolve.side_effect = Timeout
+        checks = dns.check_sending_domain("lettres.reseau.fr", "k1", "retours@reseau.fr")
     assert {check.state for check in checks} == {"warning"}
 
 
@@ -68,11 +75,11 @@ def test_server_and_bounces_are_ticked_only_once_they_have_worked(settings):
     settings.SMTP_USE_TLS = True
     settings.NEWSLETTER_BOUNCE_MAILBOX = "imaps://retours:secret@mail.invalid"
 
-    def get_states():
+    def get_mail_states():
         server, _, bounces = check_mail_settings()
         return server.state, bounces.state
 
-    assert get_states() == ("warning", "warning")
+    assert get_mail_states() == ("warning", "warning")
     record_result(Operation.MAIL)
     record_result(Operation.BOUNCES, "Authentication failed")
-    assert get_states() == ("good", "bad")
+    assert get_mail_states() == ("good", "bad")
