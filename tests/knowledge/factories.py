@@ -110,3 +110,18 @@ def publish_next_version(lifecycle):
     lifecycle = validate_draft(get_guideline_status(page))
     publication.publish(lifecycle=lifecycle)
     return get_guideline_status(page)
+
+
+def set_state(lifecycle, state, **fields):
+    """Put a guideline straight into a state, with its latest revision as the submitted one."""
+    values = {"state": state, "submitted_revision_id": lifecycle.page.latest_revision_id} | fields
+    for name, value in values.items():
+        setattr(lifecycle, name, value)
+    lifecycle.save(update_fields=values)
+
+
+def create_review(lifecycle, name, **fields):
+    """Store a request for the internal review, asked by e-mail but not sent yet."""
+    values = {"version": 1, "stage": "internal", "asked_on": factories.today(), "is_requested_by_email": True}
+    person = factories.create_person(email=name and f"{name}@chu.invalid")
+    return lifecycle.page.reviews.create(person=person, **values | fields)

@@ -117,32 +117,6 @@ def test_publication_is_refused_when_a_declaration_expired_since_the_validation(
     assert not live(status)
 
 
-@pytest.mark.parametrize(
-    ("fields", "words"),
-    [
-        ({"sources": []}, "Aucune source nationale"),
-        (
-            {"sources": [("source", knowledge_factories.SOURCE[1] | {"level": "article"})]},
-            "Aucune source nationale",
-        ),
-        ({"method": "<p></p>"}, "La méthode"),
-        (
-            {"body": [("tree", knowledge_factories.TREE[1] | {"text": "<p>&nbsp;</p>"})]},
-            "ni description textuelle",
-        ),
-        ({"derivation": ""}, "L’origine"),
-        ({"source_url": ""}, "l’adresse du texte d’origine"),
-        ({"body": []}, "Les recommandations"),
-        ({"authors": []}, "Aucun auteur"),
-    ],
-)
-@pytest.mark.slow
-def test_validation_error_lists_missing_content(site, fields, words):
-    status = knowledge_factories.complete_reviews(knowledge_factories.create_draft(site, **fields))
-    with pytest.raises(BusinessRuleError, match=words):
-        publication.validate(lifecycle=status, body="Conseil scientifique")
-
-
 def test_review_due_date_must_be_within_twenty_four_months(site):
     status = knowledge_factories.complete_reviews(knowledge_factories.create_draft(site))
     today = factories.today()

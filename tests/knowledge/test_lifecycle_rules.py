@@ -157,3 +157,9 @@ def test_each_missing_item_is_reported_once_per_occurrence(content):
     assert (ValidationRequirement.SOURCE_TEXT in unmet) == (
         content.derivation not in ("", "regional") and not content.source_text
     )
+
+
+def test_guideline_is_in_force_only_while_no_revision_is_open():
+    day = date(2026, 3, 2)
+    assert get_public_status(State.PUBLISHED, withdrawn_on=None, review_due=day, on=day) == "en-vigueur"
+    assert get_public_status(State.VALIDATED, withdrawn_on=None, review_due=None, on=day) == "en-revision"

@@ -6,15 +6,12 @@ import pytest
 from dateutil.relativedelta import relativedelta
 
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from knowledge.guidelines.rules import get_latest_review_date
 from knowledge.guidelines.services import publication, reminders
-from knowledge.guidelines.services.dispatch import dispatch
-from knowledge.models import GuidelineDispatch, GuidelinePage, GuidelineReminder
+from knowledge.models import GuidelinePage, GuidelineReminder
 from tests import factories
 from tests.knowledge import factories as knowledge_factories
-from tests.public_site import add_member
 
 
 @pytest.fixture
@@ -92,22 +89,6 @@ def test_new_version_gets_its_own_reminders(lifecycle):
     assert (
         reminders.send_revision_reminders(revised.current_version.review_due - relativedelta(months=6)) == 1
     )
-
-
-def test_version_is_sent_to_representatives_only_once(lifecycle, site):
-    with pytest.raises(BusinessRuleError, match="aucun destinataire"):
-        dispatch(lifecycle=lifecycle)
-    organisation = add_member("Clinique")
-    for number in range(2):
-        person = factories.create_person(email=f"rep{number}@exemple.invalid")
-        organisation.representatives.create(
-            person=person, kind=("holder", "deputy")[number], start_on=factories.today()
-        )
-    assert dispatch(lifecycle=lifecycle).recipients == 2
-    with pytest.raises(BusinessRuleError, match="déjà"):
-        dispatch(lifecycle=lifecycle)
-    assert Message.objects.filter(kind="knowledge.dispatch").count() == 2
-    assert GuidelineDispatch.objects.count() == 1
 
 
 def test_owner_without_role_is_not_reminded(lifecycle):

@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from cms.mail.bounce_reports import BounceKind, classify_failure, parse_bounce
-from newsletter.audiences.rules import resolve_preference
+from newsletter.audiences.rules import mask_email, resolve_preference
 from newsletter.sending import rules
 from newsletter.sending.rules import (
     BURST_WINDOW,
@@ -100,6 +100,10 @@ def test_few_bounces_do_not_pause_mailing():
         (450, "4.2.1 mailbox busy", False),
         (550, "5.7.1 rejected", False),
         (None, "", False),
+        (400, "4.7.0", True),
+        (499, "4.7.0", True),
+        (250, "4.7.0", False),
+        (550, "4.7.0", False),
     ],
 )
 def test_throttling_replies_are_recognized(code, words, asked):
@@ -194,3 +198,39 @@ def test_failure_is_read_without_a_status_part(content_type, text, kind):
     headers = f"From: postmaster@chu.invalid\nContent-Type: {content_type}"
     report = parse_bounce(message_from_string(f"{headers}\n\n{text}\n"))
     assert (report.kind if report else None) == kind
+
+
+def test_office_hours_run_from_eight_to_seven_on_weekdays():
+    times = [(2, 7, 59), (2, 8, 0), (6, 18, 59), (6, 19, 0), (7, 7, 0), (7, 12, 0)]  # 2 March is a Monday.
+    openings = [get_next_office_time(datetime(2026, 3, *moment, tzinfo=UTC)) for moment in times]
+    assert [(opening.day, opening.hour) for opening in openings] == [(2, 8), (2, 8), (6, 18), *[(9, 8)] * 3]
+
+
+def test_rate_limit_gives_one_email_at_first_then_what_the_last_seconds_allow():
+    second = timedelta(seconds=1)
+    assert apply_rate_limit(None, NOON, 60, 99) == rules.SendingAllowance(1, NOON + second)
+    assert apply_rate_limit(NOON - 60 * second, NOON, 60, 99) == rules.SendingAllowance(7, NOON + second)
+    assert apply_rate_limit(NOON - 600 * second, NOON, 1, 99).count == 2
+    assert apply_rate_limit(NOON + second / 2, NOON, 60, 99).count == 0
+
+
+def test_first_batch_begins_with_five_hundred_recipients():
+    assert [len(select_first_batch(["chu.fr"] * count)) for count in (499, 500)] == [0, 5]
+
+
+def test_exactly_one_failure_in_twenty_does_not_pause():
+    assert [is_failure_rate_too_high(accepted, 10) for accepted in (190, 189)] == [False, True]
+
+
+def test_dkim_needs_a_selector_and_spf_an_authorised_sender():
+    assert rules.check_dkim("a.fr", "", ["p=MIIB"]).state == "warning"
+    assert rules.check_spf("a.fr", ["v=spf1 -all"]).state == "bad"
+
+
+def test_missing_and_doubled_dmarc_policies_are_told_apart():
+    assert rules.check_dmarc("a.fr", []).message.startswith("Aucun")
+    assert rules.check_dmarc("a.fr", ["v=DMARC1; p=none"] * 2).message.startswith("Plusieurs")
+
+
+def test_masked_address_keeps_only_initials():
+    assert [mask_email(address) for address in ("anne.noel@chu.fr", "")] == ["a•••.n•••@c•••.fr", ""]

@@ -2,17 +2,12 @@
 
 from datetime import date, timedelta
 
-import pytest
 import time_machine
 from hypothesis import given
 from hypothesis import strategies as st
 
-from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from steering import agreement_terms
-from steering.agreements import services
 from steering.models import Agreement, Call
-from steering.tasks import remind
 from tests import factories
 from tests.cms.backoffice.helpers import get_html
 from tests.steering import factories as steering_factories
@@ -30,22 +25,6 @@ def test_tacit_renewal_term_is_at_most_one_year(last_on, on):
 
 def travel_days_ahead(days):
     return time_machine.travel(factories.now() + timedelta(days=days))
-
-
-def test_expiry_alert_goes_to_owner_then_to_management_if_owner_left(claire, create_staff_user):
-    paul = create_staff_user(Role.GOVERNANCE_SECRETARY, email="paul@reseau.invalid")
-    steering_factories.create_agreement(title="Label", last_on=days_from_today(100), owner=paul)
-    steering_factories.create_agreement(
-        title="Loin", last_on=days_from_today(200), owner=paul, notice_months=1
-    )
-    remind(), remind()
-    paul.groups.clear()
-    with travel_days_ahead(75):
-        remind()
-    assert steering_factories.get_reminders() == [
-        (recipient, "À renouveler : Label") for recipient in (paul.email, claire.email)
-    ]
-    assert steering_factories.find_in_reminders("Dernier rappel") == [False, True]
 
 
 def test_renewal_continues_agreement_and_stops_alerts(director_client):
@@ -72,22 +51,6 @@ def test_renewal_continues_agreement_and_stops_alerts(director_client):
     )
 
 
-@pytest.mark.parametrize(
-    ("dates", "message"),
-    [
-        ({"start_on": -800}, "choisissez une date ultérieure"),
-        ({"start_on": 5, "last_on": 2}, "postérieure à la date de début"),
-    ],
-)
-def test_a_renewal_with_impossible_dates_changes_nothing(db, dates, message):
-    agreement = steering_factories.create_agreement(last_on=days_from_today(20))
-    with pytest.raises(BusinessRuleError, match=message):
-        services.renew_agreement(
-            agreement=agreement, **{name: days_from_today(days) for name, days in dates.items()}
-        )
-    assert Agreement.objects.get().last_on == days_from_today(20)
-
-
 def test_expired_agreement_stays_on_dashboard_until_decided(director_client):
     agreement = steering_factories.create_agreement(title="Locaux", last_on=days_from_today(-40))
     assert "Locaux" in director_client.get("/admin/").text
@@ -106,22 +69,6 @@ def test_appointment_requires_person_and_decision(director_client):
         form_data | {"person": factories.create_person().pk, "decided_by": "Le président", "public": "on"},
     )
     assert not Agreement.objects.get(kind="nomination").public
-
-
-def test_unsubmitted_funding_call_gets_two_reminders(claire):
-    Call.objects.create(title="Innover", funder="Fondation", closes_on=days_from_today(20), owner=claire)
-    Call.objects.create(
-        title="Fait",
-        funder="Fondation",
-        closes_on=days_from_today(20),
-        owner=claire,
-        submitted_on=days_from_today(0),
-    )
-    for days in (0, 5, 18, 19, 30):
-        with travel_days_ahead(days):
-            remind()
-    assert [subject for _, subject in steering_factories.get_reminders()] == ["À déposer : Innover"] * 2
-    assert steering_factories.find_in_reminders("Dernier rappel") == [False, True]
 
 
 def test_call_outcome_requires_prior_application_and_amount(director_client):

@@ -16,6 +16,8 @@ READINGS = {
     "'Dr Anne PETIT (CHU)' <a@chu.invalid>": ANNE,
     "Yann Le Goff <y@chu.invalid>": ("y@chu.invalid", "Le Goff", "Yann"),
     "a@chu.invalid <a@chu.invalid>": ("a@chu.invalid", "", ""),
+    "LE GOFF <y@chu.invalid>": ("y@chu.invalid", "Le Goff", ""),
+    "Petit <a@chu.invalid>": ("a@chu.invalid", "Petit", ""),
     "a@chu.invalid": ("a@chu.invalid", "", ""),
     "1000 1234 565": ("1000 1234 565", "", ""),
 }

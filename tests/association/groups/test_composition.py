@@ -192,3 +192,12 @@ def test_past_composition_matches_event_replay(stays, asked):
         assert get_composition(on=day).total == len({index for _, index in memberships})
         roles = get_member_roles(on=day).values_list("group", "person")
         assert set(roles) == {(groups[rank].pk, people[index].pk) for rank, index in memberships}
+
+
+def test_breakdowns_keep_empty_known_categories_and_put_the_unknown_last():
+    profiles = [MemberProfile("oncology", "chu", department, "", "f") for department in ("", "", "Gard")]
+    rows = {
+        table.key: [(row.label, row.count) for row in table.parts] for table in build_breakdowns(profiles)
+    }
+    assert rows["gender"] == [("Femmes", 3), ("Hommes", 0)]
+    assert rows["department"] == [("Gard", 1), ("Département non renseigné", 2)]

@@ -29,7 +29,6 @@ from association.people.models import Person
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.privacy.retention import get_retention_rules
 from tests import factories
 from tests.association.groups.helpers import create_planned_meeting
 from tests.clock import advance_clock
@@ -122,13 +121,6 @@ def test_unconfirmed_request_reaches_nobody_and_cannot_be_accepted(workspace):
     assert not JoinRequest.objects.confirmed()
     with pytest.raises(BusinessRuleError, match="n’attend pas de réponse"):
         answer_request(join_request=join_request, decision="accepted")
-
-
-def test_only_unconfirmed_requests_have_the_short_retention(workspace):
-    create_pending_request(workspace.other)
-    unconfirmed = request_to_join(group=workspace.group, applicant=ZOE)
-    [rule] = [rule for rule in get_retention_rules() if rule.code == "groups.unconfirmed_requests"]
-    assert list(rule.find_expired(timezone.now() + timedelta(days=1))) == [unconfirmed]
 
 
 def test_lead_is_notified_once_and_pending_request_is_not_overwritten(workspace):

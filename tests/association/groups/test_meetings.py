@@ -164,3 +164,13 @@ def test_same_meeting_is_planned_again_only_once_cancelled():
         factories.create_group_meeting(meeting.group, starts_at=meeting.starts_at)
     meetings.cancel(meeting=meeting, reason="Erreur")
     assert factories.create_group_meeting(meeting.group, starts_at=meeting.starts_at) != meeting
+
+
+def test_attendance_opens_as_the_meeting_starts_and_comes_before_the_minutes():
+    meeting = {"state": "convened", "starts_at": NOW, "now": NOW}
+    assert get_action_error(GroupMeetingAction.ATTENDANCE, **meeting) is None
+    assert "présences" in get_action_error(GroupMeetingAction.PUBLISH, **meeting)
+
+
+def test_item_that_starts_with_a_digit_does_not_swallow_the_next_line():
+    assert split_agenda("5-FU\nDivers") == ["5-FU", "Divers"]

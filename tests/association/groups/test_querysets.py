@@ -48,6 +48,11 @@ def test_lead_no_longer_sees_the_address_of_a_newcomer_who_signed_in():
     assert GroupRole.objects.with_typed_email().get().typed_email is None
 
 
+def test_typed_address_is_that_of_the_holder_of_the_role():
+    role = create_role(create_role_of_newcomer().group, source=GroupRole.FROM_LEAD)
+    assert GroupRole.objects.with_typed_email().get(pk=role.pk).typed_email is None
+
+
 def create_role_of_newcomer() -> GroupRole:
     person = create_person(
         last_name="Faure",

@@ -77,3 +77,11 @@ def test_a_group_exists_throughout_when_it_exists_each_day(actions, start, end):
     days = [start + timedelta(days=number) for number in range((last - start).days)]
     if days:
         assert exists_throughout(periods, start, end) == all(statuses(periods, day) for day in days)
+
+
+def test_closed_group_reopens_from_its_last_closing_day():
+    periods = [Period("active", DAYS[0], DAYS[2]), Period("active", DAYS[4], DAYS[6])]
+    assert plan_status_change(periods, StatusAction.RESUME, DAYS[5]) == StatusChangeProblem.TOO_EARLY
+    assert plan_status_change(periods, StatusAction.RESUME, DAYS[6]).begins == "active"
+    assert plan_status_change([], StatusAction.RESUME, DAY).begins == "active"
+    assert not exists_throughout(periods, DAYS[1], DAYS[5])

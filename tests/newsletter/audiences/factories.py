@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, timedelta
 
 from association.people.models import Consent, ConsentText, Person
-from newsletter.audiences.models import Contact, SubscriptionPreference
+from newsletter.audiences.models import Contact, SubscriptionPreference, address_hash
 from newsletter.issues.models import Newsletter
 from tests import factories
 
@@ -36,4 +36,16 @@ def create_consent(person, given, at=0, purpose="newsletters"):
     text = ConsentText.objects.filter(purpose=purpose).first()
     Consent.objects.create(
         person=person, purpose=purpose, text=text, given=given, at=get_past_time(at), source="space"
+    )
+
+
+def create_mailbox_opt_out(address, newsletter, at=0, **fields):
+    """Create an opt-out that belongs to no person or contact."""
+    return SubscriptionPreference.objects.create(
+        address_hash=address_hash(address),
+        newsletter=newsletter,
+        is_subscribed=False,
+        source="link",
+        at=get_past_time(at),
+        **fields,
     )

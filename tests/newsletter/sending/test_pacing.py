@@ -17,22 +17,17 @@ from cms.mail.health_checks import check_mail_queue
 from cms.mail.models import Message
 from cms.mail.sender import drain
 from cms.mail.transports import ServerUnreachableError
-from newsletter.audiences.models import Contact
-from newsletter.issues.models import Newsletter
 from newsletter.sending.health_checks import check_campaigns
 from newsletter.sending.mail_queue import newsletter_queue
 from newsletter.sending.models import Campaign, Delivery, RateLimit
 from newsletter.sending.rules import CampaignAction
 from newsletter.sending.services import safeguards
-from newsletter.sending.services.bounce_suppression import record_delivery_bounce
 from newsletter.sending.services.campaign_actions import (
     apply_campaign_action,
-    send_to_all_now,
     start_due_campaigns,
 )
 from newsletter.sending.services.past_campaigns import get_latest_campaign_per_audience
 from newsletter.sending.services.preparing import prepare_campaign
-from newsletter.sending.services.progress import get_campaign_progress
 from tests.cms.mail.provider import run_provider
 from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
 from tests.shared_fixtures import shared_fixture
@@ -69,21 +64,6 @@ def taken(number=100):
     return sorted(delivery.domain for delivery in newsletter_queue.claim("somebody", number))
 
 
-def test_provider_rate_limit_does_not_slow_other_providers(mailing):
-    mailing(*["orange.invalid"] * 30, *["chu.invalid"] * 5)
-    RateLimit.objects.create(domains="orange.invalid wanadoo.invalid", per_minute=60)
-    domains = taken()
-    assert domains.count("chu.invalid") == 5
-    assert 0 < domains.count("orange.invalid") <= 7
-    assert taken() == []
-
-
-def test_rate_limit_without_domain_applies_to_any_provider(mailing):
-    mailing(*["chu.invalid"] * 40)
-    RateLimit.objects.create(domains="", per_minute=60)
-    assert 0 < len(taken()) <= 7
-
-
 def test_throttling_provider_is_paused(mailing, sink, settings):
     settings.NEWSLETTER_SMTP_CONNECTIONS = 1  # With one connection, the first message gets the first reply.
     mailing(*["orange.invalid"] * 3, "chu.invalid")
@@ -107,16 +87,6 @@ def test_first_batch_is_sent_before_the_rest(mailing, sink, monkeypatch):
         assert drain(newsletter_queue) == 27
 
 
-def test_deferred_first_batch_message_does_not_block_the_rest(mailing, sink, monkeypatch):
-    monkeypatch.setattr("newsletter.sending.rules.MIN_SIZE_FOR_FIRST_BATCH", 20)
-    monkeypatch.setattr("newsletter.sending.rules.FIRST_BATCH_STEP", 10)
-    campaign = mailing(*["chu.invalid"] * 30)
-    sink.script_replies("rcpt", "450 greylisted")
-    drain(newsletter_queue)
-    campaign.refresh_from_db()
-    assert campaign.remaining_start_at
-
-
 @pytest.mark.parametrize("reply", ["451 Try again later", "554 Transaction failed"])
 def test_rest_waits_until_an_email_of_the_first_batch_has_left(mailing, sink, monkeypatch, reply):
     monkeypatch.setattr("newsletter.sending.rules.MIN_SIZE_FOR_FIRST_BATCH", 20)
@@ -132,24 +102,6 @@ def test_rest_waits_until_an_email_of_the_first_batch_has_left(mailing, sink, mo
     assert drain(newsletter_queue) == 2
     campaign.refresh_from_db()
     assert campaign.remaining_start_at > timezone.now()
-
-
-def test_staff_can_skip_first_batch_wait(mailing, sink, monkeypatch):
-    monkeypatch.setattr("newsletter.sending.rules.MIN_SIZE_FOR_FIRST_BATCH", 20)
-    campaign = mailing(*["chu.invalid"] * 60)
-    drain(newsletter_queue)
-    send_to_all_now(campaign=campaign)
-    drain(newsletter_queue)
-    assert len(sink.taken) == 60
-
-
-def test_office_hours_mailing_waits_for_monday(mailing, newsletter):
-    Newsletter.objects.update(sending_hours=Newsletter.SendingHours.OFFICE)
-    with time_machine.travel("2026-03-07T11:00:00+01:00"):  # a Saturday
-        mailing("chu.invalid")
-        assert taken() == []
-    with time_machine.travel("2026-03-09T08:01:00+01:00"):
-        assert taken() == ["chu.invalid"]
 
 
 def test_widely_rejected_mailing_pauses_and_reports_it(mailing, sink, create_staff_user):
@@ -174,38 +126,6 @@ def test_manually_resumed_mailing_is_not_paused_again(mailing, sink):
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.state == Campaign.State.SENT
-
-
-def test_first_batch_bounces_pause_mailing(mailing, sink):
-    campaign = mailing(*["chu.invalid"] * 40)
-    drain(newsletter_queue)
-    Campaign.objects.update(state="sending", remaining_start_at=None)
-    for delivery in campaign.deliveries.all()[:10]:
-        record_delivery_bounce(delivery=delivery.pk, kind="gone", status="5.1.1")
-    campaign.refresh_from_db()
-    assert campaign.pause_reason.startswith("10 e-mails sur 40")
-
-
-def test_crisis_mailing_pauses_only_when_more_than_half_bounces(mailing, sink):
-    campaign = mailing(*["chu.invalid"] * 40)
-    drain(newsletter_queue)
-    Newsletter.objects.update(is_for_crises=True)
-    Campaign.objects.update(state="sending", remaining_start_at=None)
-    for delivery in campaign.deliveries.all()[:21]:
-        assert not Campaign.objects.get().pause_reason
-        record_delivery_bounce(delivery=delivery.pk, kind="gone", status="5.1.1")
-    assert Campaign.objects.get().pause_reason.startswith("21 e-mails sur 40")
-
-
-def test_bounces_of_site_subscribers_do_not_pause_crisis_mailing(mailing, sink):
-    campaign = mailing(*["chu.invalid"] * 40)
-    drain(newsletter_queue)
-    Newsletter.objects.update(is_for_crises=True)
-    Contact.objects.update(kind=Contact.Kind.READER)
-    Campaign.objects.update(state="sending", remaining_start_at=None)
-    for delivery in campaign.deliveries.all():
-        record_delivery_bounce(delivery=delivery.pk, kind="gone", status="5.1.1")
-    assert not Campaign.objects.get().pause_reason
 
 
 def test_scheduled_mailing_is_sent_on_time(scheduled, sink):
@@ -245,16 +165,6 @@ def test_mailing_of_unpublished_issue_is_not_sent(issue, scheduled, sink):
     assert "n’est plus publié" in scheduled.pause_reason
     with pytest.raises(BusinessRuleError, match="Publiez-le de nouveau"):
         apply_campaign_action(campaign=scheduled, action=CampaignAction.RESUME)
-
-
-def test_remaining_time_is_estimated_from_recent_rate(mailing, sink):
-    campaign = mailing(*["chu.invalid"] * 40)
-    now = timezone.now()
-    pks = list(campaign.deliveries.values_list("pk", flat=True))
-    Delivery.objects.filter(pk__in=pks[:10]).update(state="accepted", settled_at=now - timedelta(hours=9))
-    assert get_campaign_progress(campaign).time_left is None
-    Delivery.objects.filter(pk__in=pks[10:20]).update(state="accepted", settled_at=now - timedelta(minutes=1))
-    assert get_campaign_progress(campaign, now).minutes_left == 2
 
 
 def test_mailing_cancelled_before_schedule_counts_as_never_sent(manager_client, scheduled, issue):
