@@ -49,7 +49,7 @@ def dispatch_recipients(audience: str) -> dict[str, Recipient]:
     """
     if audience == Audience.MEMBERS:
         return _get_person_recipients(
-            Person.objects.filter(pk__in=Representative.objects.filter(active_on_q()).values("person"))
+            Person.objects.filter(pk__in=Representative.objects.authorised().values("person"))
         )
     if audience == Audience.PRIVATE_PRACTICE:
         practitioners = _get_person_recipients(

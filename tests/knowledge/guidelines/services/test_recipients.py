@@ -27,6 +27,11 @@ def test_members_are_reached_through_their_current_representatives(db):
     assert list(dispatch_recipients("membres")) == ["anne@chu.invalid"]
 
 
+def test_representative_of_a_candidate_is_not_written_to_as_a_member(db):
+    factories.create_representative(create_person("candidat"), factories.create_candidate().organisation)
+    assert dispatch_recipients("membres") == {}
+
+
 def test_general_practitioners_are_reached_unless_they_left_or_refuse(db):
     create_person("autre")
     for person in (
