@@ -72,24 +72,25 @@ def get_guideline_status(page):
     return GuidelineLifecycle.objects.select_related("page", "current_version").get(page_id=page.pk)
 
 
-def complete_reviews(lifecycle, on=None):
-    """Answer and close both reviews on the given day."""
+def complete_reviews(lifecycle):
+    """Answer and close both reviews, through their workflow."""
     reviews.submit(lifecycle=lifecycle)
     for stage in ("internal", "external"):
-        review = reviews.request_review(
-            lifecycle=lifecycle, stage=stage, person=factories.create_person(), on=on
-        )
-        reviews.record_review_answer(lifecycle=lifecycle, review=review, answer="favourable", on=on)
+        review = reviews.request_review(lifecycle=lifecycle, stage=stage, person=factories.create_person())
+        reviews.record_review_answer(lifecycle=lifecycle, review=review, answer="favourable")
         reviews.close_review(lifecycle=lifecycle)
-    if on:
-        GuidelineLifecycle.objects.filter(pk=lifecycle.pk).update(reviews_closed_on=on)
     return get_guideline_status(lifecycle.page)
 
 
 def validate_draft(lifecycle, on=None, **fields):
-    publication.validate(
-        lifecycle=complete_reviews(lifecycle, on), body="Conseil scientifique", on=on, **fields
-    )
+    """Validate a draft. Its closed reviews are stored directly, which is much quicker than their workflow."""
+    lifecycle = get_guideline_status(lifecycle.page)
+    day = on or factories.today()
+    answered = {"asked_on": day, "answered_on": day, "answer": "favourable", "is_requested_by_email": False}
+    for stage in ("internal", "external"):
+        create_review(lifecycle, None, version=lifecycle.next_number, stage=stage, **answered)
+    set_state(lifecycle, "external_review", reviews_closed_on=day)
+    publication.validate(lifecycle=lifecycle, body="Conseil scientifique", on=on, **fields)
     return get_guideline_status(lifecycle.page)
 
 

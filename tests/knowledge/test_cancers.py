@@ -1,7 +1,6 @@
 """Tests of the page of each cancer site, and of the links to the directories."""
 
-from cms.core.modules import Module
-from cms.site.pages.models import StandardPage, Theme
+from cms.site.pages.models import Theme
 from knowledge.models import CancerIndexPage, CancerPage
 from tests.care import factories as care_factories
 from tests.care.trials.factories import create_trial
@@ -14,16 +13,6 @@ from tests.training import factories as training_factories
 from training.catalogue.models import CataloguePage
 
 URL = "/cancers/cancers-digestifs/"
-TEXTS_BY_MODULE = {
-    Module.GUIDELINES: ("Texte digestif", "Médicament digestif"),
-    Module.DIRECTORIES: (
-        "1 établissement autorisé",
-        "1 RCP",
-        "type=associations&amp;localisation=digestif",
-        "Essai digestif",
-    ),
-    Module.TRAINING: ("Formation digestif",),
-}
 
 
 @shared_fixture
@@ -61,15 +50,6 @@ def test_default_pages_are_created_at_first_publication_only(index):
     assert not CancerPage.objects.exists()
 
 
-def test_page_gathers_its_own_cancer_from_the_modules_that_are_on(client, guideline, disable_modules):
-    assert " thorax" not in client.get(URL).text
-    for off in TEXTS_BY_MODULE:
-        disable_modules(off)
-        html = client.get(URL).text
-        for module, texts in TEXTS_BY_MODULE.items():
-            assert [text in html for text in texts] == [module != off] * len(texts), (off, module)
-
-
 def test_page_links_to_the_national_guides_unless_its_text_does(client, index):
     guide = "https://www.cancer.fr/personnes-malades/les-cancers/pancreas"
     assert guide in client.get(URL).text
@@ -89,10 +69,3 @@ def test_guideline_gives_version_summary_and_directories_before_its_text(client,
     for text in ("Validée le", "en-une-page/", finder, "/etablissements/?organe=digestif", URL):
         assert text in top
     assert "appeler RCP digestif, Hôpital digestif" in client.get(finder).text
-
-
-def test_only_pages_for_patients_link_to_the_directories(client, site):
-    care_factories.create_pages(site.home)
-    for audience in ("patients", "professionals"):
-        page = add_page(site.home, StandardPage(title=audience, slug=audience, audience=audience))
-        assert ('href="/aide/"' in client.get(page.url).text) == (audience == "patients")

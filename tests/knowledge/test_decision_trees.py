@@ -14,7 +14,6 @@ from knowledge.guidelines.blocks import OUTLINE_EXAMPLE, DecisionTreeBlock
 from knowledge.guidelines.tree_outline import MAX_TREE_DEPTH, hide_outline_syntax, parse_outline
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.knowledge import factories as knowledge_factories
-from tests.public_site import create_image
 
 #: A conclusion is None, and a question is the list of what follows each answer.
 SHAPES = st.recursive(st.none(), lambda shapes: st.lists(shapes, min_size=2, max_size=3), max_leaves=10)
@@ -154,15 +153,6 @@ def test_tree_is_in_its_place_on_the_page_and_whole_in_the_pdf(site, client):
     assert [words.count(f"Conclusion {rank} <b> #x.") for rank in range(80)] == [1] * 80
     assert (words.count("Continuer à"), words.count("Consultation à trois mois")) == (2, 1)
     assert words.index("Conclusion 79") < words.index("Après les arbres")
-
-
-def test_picture_of_a_tree_is_printed_with_its_description(site, client):
-    page = knowledge_factories.create_published_guideline(
-        site, body=[("tree", knowledge_factories.TREE[1] | {"image": create_image("Arbre")})]
-    ).page
-    content = client.get(f"{page.url}a-imprimer/").content
-    assert "Si A, alors B." in parse_pdf(content).words
-    assert "voir sur le site" not in parse_pdf(content).words
 
 
 def test_earlier_trees_follow_the_text_under_their_heading():

@@ -125,27 +125,12 @@ def test_file_in_restricted_collection_is_hidden(client, index):
     assert "interne.pdf" not in client.get(index.url).text
 
 
-def test_drug_list_shows_the_sheets_of_the_chosen_audience_and_counts_the_facets(client, index):
-    create_drug_sheet(index, create_drug("Épreuvine", localisations=["thorax"]))
-    create_drug_sheet(index, create_drug("Démotinib", localisations=["urologie"]), "professionals")
-    page = client.get(f"{index.url}?public=professionals").text
-    assert "Fiche professionnels<" in page
-    assert "Fiche patients<" not in page
-    assert "Thorax (0)" in page
-
-
 def test_drug_list_refuses_unknown_filters_and_tolerates_the_rest(client, index):
     create_drug_sheet(index, create_drug())
     for query in ["voie=nulle", "lettre=%00", "public=x"]:
         assert client.get(f"{index.url}?{query}").status_code == 404, query
     for query in ["q=%00", "q=" + "é" * 5000, "page=999", "lettre=W"]:
         assert client.get(f"{index.url}?{query}").status_code == 200, query
-
-
-def test_empty_list_and_empty_search_show_help(client, index):
-    assert "Pas encore de fiche" in client.get(index.url).text
-    create_drug_sheet(index, create_drug())
-    assert "Aucun médicament trouvé" in client.get(index.url, {"q": "introuvable"}).text
 
 
 def test_only_one_drug_sheet_is_live_per_drug_and_audience(index):

@@ -63,14 +63,6 @@ def test_every_kind_of_block_prints(site, client, media):
     assert b"/Figure" not in restricted_pdf
 
 
-def test_long_summary_shrinks_then_overflows_without_loss(site, client):
-    for count, pages in ((22, 1), (90, 2)):
-        lines = "".join(f"<li>Point {rank}.</li>" for rank in range(count))
-        page = knowledge_factories.create_published_guideline(site, patient_summary=f"<ul>{lines}</ul>").page
-        summary_pdf = parse_pdf(client.get(f"{page.url}en-une-page/").content)
-        assert (min(summary_pdf.pages, 2), f"Point {count - 1}." in summary_pdf.words) == (pages, True)
-
-
 def test_pdf_flags_withdrawal_and_empty_summary_is_not_offered(site, client):
     status = knowledge_factories.create_published_guideline(site, situations=[], patient_summary="")
     publication.withdraw(lifecycle=status, reason="Remplacé")

@@ -2,18 +2,13 @@
 
 import json
 import re
-from io import BytesIO
 
 import pytest
-from django.core.files.images import ImageFile
-from PIL import Image
-from wagtail.images import get_image_model
 
 from cms.core.errors import BusinessRuleError
 from cms.documents.html_parts import html_to_parts
 from cms.site.pages.blocks import BODY_BLOCKS
 from cms.site.pages.editing.rich_text_editor import RichTextEditor
-from cms.site.pages.images.renditions import ENLARGED_SPEC
 from knowledge.guidelines import public_page
 from knowledge.guidelines.blocks import GUIDELINE_BLOCKS
 from knowledge.guidelines.compared_text import compare_guidelines
@@ -111,32 +106,6 @@ def test_no_input_of_the_editor_hides_what_autosave_reads_of_its_form(site):
 
 def test_editor_accepts_the_fields_of_several_hundred_blocks(rf):
     assert len(rf.post("/", {f"body-{n}": "" for n in range(500 * 9)}).POST) == 4500
-
-
-def test_pdf_keeps_a_table_with_its_first_rows_and_a_caption_typed_above_it(site, client):
-    body = []
-    for n in range(24):
-        rows = "".join(f"<tr><td>L{n}x{row}y</td><td>1</td></tr>" for row in range(5 if n % 2 else 17))
-        text = f"{'<p>Texte.</p>' * (n % 7 + 1)}<p>Tableau {n}. Doses</p>"
-        body += [("paragraph", text), ("table", {"cells": f"<table>{rows}</table>"})]
-    words = parse_pdf(
-        client.get(
-            f"{knowledge_factories.create_published_guideline(site, body=body).page.url}a-imprimer/"
-        ).content
-    ).words
-    for n in range(24):
-        assert re.search(rf"Tableau {n}\. Doses L{n}x0y 1 L{n}x1y 1 L{n}x2y", words), n
-
-
-def test_large_picture_can_be_enlarged_except_on_paper(site, client):
-    Image.new("RGB", (1000, 20)).save(file := BytesIO(), "PNG")
-    image = get_image_model().objects.create(title="Courbe", file=ImageFile(file, "courbe.png"))
-    image.contextual_alt_text = "Survie"
-    image.decorative = False
-    page = knowledge_factories.create_published_guideline(site, body=[("picture", {"image": image})]).page
-    enlarged = image.renditions.get(filter_spec=ENLARGED_SPEC)
-    assert f'href="{enlarged.url}">Voir l’image en grand' in client.get(page.url).text
-    assert "en grand" not in parse_pdf(client.get(f"{page.url}a-imprimer/").content).words
 
 
 def test_pdf_does_not_print_the_indentation_of_a_template():

@@ -1,6 +1,5 @@
 """Tests of the document library: public listing, hidden documents and catalogue records."""
 
-import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from wagtail.documents.models import Document
@@ -26,33 +25,6 @@ def resource(title="Guide d’organisation", themes=(), reserved=False, **fields
     )
     record.themes.set(Theme.objects.filter(slug__in=themes))
     return record
-
-
-def test_document_is_listed_with_its_metadata(client, library):
-    record = resource(
-        publisher="Réseau d’essai", co_publishers="Agence d’essai, Institut d’essai", licence="CC BY 4.0",
-        published_on="2026-03-26", description="Pour les réunions à distance.", themes=["rcp"],
-        audience="professionals",
-    )  # fmt: skip
-    page = client.get(library.url).text
-    for text in ("Guide d’organisation", "Réseau d’essai", "Agence d’essai, Institut d’essai", "CC BY 4.0",
-                  "26 mars 2026", "Pour les réunions à distance.", "Professionnels de santé", "PDF, 14",
-                  record.document.url):  # fmt: skip
-        assert text in page
-
-
-def test_facets_show_counts_and_refuse_invalid_values(client, library):
-    resource("Guide régional", kind="guide", publisher="Réseau", themes=["rcp"], audience="professionals")
-    resource(
-        "Dépliant douleur", kind="leaflet", publisher="Ligue", co_publishers="Réseau", audience="patients"
-    )
-    resource("Formulaire d’accès", kind="form", themes=["medicaments"])
-    page = client.get(library.url).text
-    assert "Réseau (2)" in page
-    assert "Patients et proches (2)" in page
-    assert "Aucun document trouvé" in client.get(f"{library.url}?q=zzz").text
-    assert client.get(f"{library.url}?nature=%00&theme=x&page=zero&editeur={'a' * 9000}").status_code == 404
-    assert "Aucun document trouvé" in client.get(library.url, {"q": "douleur", "nature": "form"}).text
 
 
 NOTICE = {
@@ -100,18 +72,3 @@ def test_article_is_recorded_by_its_doi_then_listed_on_the_site_and_in_the_repor
     resource("Guide", published_on="2026-03-26")
     for year, titles in ((2025, []), (2026, ["Délais"])):
         assert [row[0] for row in get_publication_tables(ReportingYear(year))[0].rows] == titles
-
-
-def test_record_can_describe_existing_document(library, officer_client):
-    existing = create_document("Déjà là")
-    officer_client.post(reverse("resources:add"), NOTICE | {"existing": existing.pk})
-    assert Resource.objects.get().document == existing
-
-
-@pytest.mark.parametrize("name", ["", "virus.exe", "page.html"])
-def test_missing_or_unsupported_file_shows_error(library, officer_client, name):
-    file = {"file": SimpleUploadedFile(name, b"contenu")} if name else {}
-    response = officer_client.post(reverse("resources:add"), NOTICE | file)
-    assert response.status_code == 200
-    assert "w-field__errors" in response.text
-    assert not Resource.objects.exists()

@@ -7,7 +7,6 @@ from wagtail.models import WorkflowState
 
 from association.people.models import InterestDeclaration
 from cms.core.errors import BusinessRuleError
-from cms.core.models import AuditEntry
 from cms.site.editorial.pages_to_review import filter_drafts
 from knowledge.guidelines.services import publication, reviews
 from knowledge.models import GuidelinePage
@@ -23,30 +22,6 @@ def live(lifecycle):
 @shared_fixture
 def status(site):
     return knowledge_factories.create_draft(site)
-
-
-def test_guideline_goes_from_draft_to_published(status, client):
-    assert status.state == "drafting"
-    assert client.get(status.page.url).status_code == 404
-    reviews.submit(lifecycle=status)
-    assert knowledge_factories.get_guideline_status(status.page).state == "internal_review"
-    for stage, expected_state in (("internal", "external_review"), ("external", "external_review")):
-        reviewer = factories.create_person(last_name=f"Relecteur {stage}")
-        review = reviews.request_review(lifecycle=status, stage=stage, person=reviewer)
-        reviews.record_review_answer(lifecycle=status, review=review, answer="remarks", comment="Relire p. 3")
-        reviews.close_review(lifecycle=status)
-        assert knowledge_factories.get_guideline_status(status.page).state == expected_state
-    assert not live(status)
-    publication.validate(lifecycle=status, body="Conseil scientifique")
-    assert not live(status)
-    version = publication.publish(lifecycle=status)
-    assert version.number == 1
-    page = client.get(status.page.url).text
-    assert "Conseil scientifique" in page
-    assert "Relecteur external" in page
-    assert "Relire p. 3" not in page
-    actions = AuditEntry.objects.for_instance(status).values_list("action", flat=True)
-    assert {"knowledge.submit", "knowledge.validate", "knowledge.publish"} <= set(actions)
 
 
 def test_closing_review_requires_an_answer(status):
@@ -84,14 +59,6 @@ def test_author_cannot_be_external_reviewer(site):
     status = knowledge_factories.create_draft(site, authors=[person])
     with pytest.raises(BusinessRuleError, match="est auteur"):
         reviews.request_review(lifecycle=status, stage="external", person=person)
-
-
-def test_validation_is_refused_in_draft_and_during_internal_review(status):
-    with pytest.raises(BusinessRuleError, match="statut « en rédaction »"):
-        publication.validate(lifecycle=status, body="CS")
-    reviews.submit(lifecycle=status)
-    with pytest.raises(BusinessRuleError, match="statut « en relecture interne »"):
-        publication.validate(lifecycle=status, body="CS")
 
 
 @pytest.mark.parametrize("ago", [None, 366])

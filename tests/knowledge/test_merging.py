@@ -13,7 +13,7 @@ def absorb(survivor, absorbed):
     return merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
 
 
-def test_merge_updates_author_in_page_drafts_and_versions(site, client):
+def test_merge_updates_author_in_page_drafts_and_versions(site):
     survivor = factories.create_person(last_name="Martin")
     absorbed = knowledge_factories.create_author(last_name="Marton")
     status = knowledge_factories.publish_next_version(
@@ -28,8 +28,7 @@ def test_merge_updates_author_in_page_drafts_and_versions(site, client):
     page = GuidelinePage.objects.get(pk=status.page_id)
     assert [author.person for author in page.authors.all()] == [survivor]
     assert [author.person for author in page.get_latest_revision_as_object().authors.all()] == [survivor]
-    assert "Martin" in client.get(page.url).text
-    assert "Martin" in client.get(f"{page.url}versions/1/").text
+    assert page.versions.get(number=1).as_page().authors.get().person == survivor
     undo(merge=merge_record, user=None)
     changed = {label for label, *_ in diff_snapshots(before, take_snapshot())}
     assert not {label for label in changed if label.startswith("knowledge.")}

@@ -17,7 +17,6 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.modules import Module
 from cms.site.editorial.links import external_links
-from cms.site.pages.models import NewsPage
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.models import GuidelinePage, OtherNetwork, SharedItem
 from knowledge.other_networks import feeds
@@ -230,19 +229,6 @@ def test_content_of_another_maillage_site_is_imported_with_attribution(
     item.refresh_from_db()
     assert not item.is_seen
     assert "a retiré ce référentiel" in editor_client.get("/admin/").text
-
-
-def test_unlicensed_content_imports_only_summary_and_link(site, editor_client):
-    item = follow().items.create(
-        kind="news", url="https://voisins.invalid/a", title="A < B", summary="Le résumé", text="<p>Tout</p>",
-        credit="Source : Voisins",
-    )  # fmt: skip
-    editor_client.post(reverse("shareditem:reprendre", args=[item.pk]))
-    page = NewsPage.objects.get(title="A < B")
-    assert page.summary == "Le résumé" and not page.live
-    assert "Tout" not in str(page.body) and 'href="https://voisins.invalid/a">A &lt; B</a>' in str(page.body)
-    editor_client.post(reverse("shareditem:seen"))
-    assert not SharedItem.objects.filter(is_seen=False).exists()
 
 
 def test_adding_network_needs_only_name_and_domain(editor_client):

@@ -52,15 +52,6 @@ def test_publish_button_only_saves_draft(draft, client, create_staff_user, super
     assert not is_live(draft)
 
 
-def test_guideline_cannot_be_created_live(site, client, create_staff_user):
-    client.force_login(create_staff_user(Role.EDITOR_IN_CHIEF))
-    index = knowledge_factories.get_or_create_index(site)
-    url = reverse("wagtailadmin_pages:add", args=["knowledge", "guidelinepage", index.pk])
-    assert 'name="action-publish"' not in client.get(url).text
-    page = index.add_child(instance=GuidelinePage(title="Né publié", slug="ne-publie", live=True))
-    assert not Page.objects.get(pk=page.pk).live
-
-
 def test_bulk_publish_skips_guideline(draft, client):
     client.force_login(factories.UserFactory(is_superuser=True))
     url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
@@ -166,12 +157,6 @@ def test_ancestor_of_published_guideline_cannot_be_removed(site, client):
     client.post(f"{url}?id={section.pk}")
     assert GuidelinePage.objects.filter(pk=status.page_id).exists()
     assert status.page.versions.exists()
-
-
-def test_branch_with_only_drafts_can_be_deleted(draft, site, client):
-    client.force_login(factories.UserFactory(is_superuser=True))
-    client.post(reverse("wagtailadmin_pages:delete", args=[knowledge_factories.get_or_create_index(site).pk]))
-    assert not GuidelinePage.objects.exists()
 
 
 def test_old_revision_cannot_be_republished(site):

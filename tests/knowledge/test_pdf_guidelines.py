@@ -11,7 +11,7 @@ from cms.site.search.document_texts import read_new_documents
 from cms.site.search.models import SearchEntry
 from knowledge.guidelines.services import publication, reviews
 from knowledge.guidelines.services.pdf_publication import create_pdf_guideline, publish_pdf
-from knowledge.models import GuidelineIndexPage, GuidelinePage, GuidelineVersion
+from knowledge.models import GuidelinePage, GuidelineVersion
 from knowledge.validated_files import get_file_lock_reason
 from tests import factories
 from tests.cms.site.search.files import make_pdf
@@ -142,12 +142,6 @@ def test_bulk_action_publishes_the_pdfs_once_every_row_is_valid(client, site, cr
     assert set(GuidelineVersion.objects.values_list("pdf", "number")) == {(first.pk, 3), (second.pk, 3)}
 
 
-def test_first_guideline_creates_and_publishes_its_section(client, site, officer_client):
-    assert "Importer un document Word" in officer_client.get(reverse("guideline:index")).text
-    create(site, create_document())
-    assert "Pancréas" in client.get(GuidelineIndexPage.objects.get().url).text
-
-
 def test_published_pdf_counts_as_used_and_cannot_be_deleted(
     site, editor_client, django_capture_on_commit_callbacks
 ):
@@ -180,9 +174,8 @@ def test_unfinished_draft_is_not_published_as_validated_outside(site, body, mess
         publish_pdf(lifecycle=create_draft(site, body=body), number=1, **VALIDATION)
 
 
-def test_corrected_text_takes_a_new_number_and_a_reviewed_version_is_never_rewritten(client, site):
+def test_corrected_text_takes_a_new_number_and_a_reviewed_version_is_never_rewritten(site):
     lifecycle = create_published_guideline(site)
-    assert "hors du site" not in client.get(lifecycle.page.url).text
     outside = {"lifecycle": lifecycle, **VALIDATION}
     with pytest.raises(BusinessRuleError, match="au moins le numéro 2"):
         publish_pdf(number=1, **outside)

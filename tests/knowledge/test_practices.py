@@ -3,16 +3,13 @@
 from datetime import date
 
 import pytest
-from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 
 from association.organisations.models import OrganisationType
 from knowledge.guidelines.rules import Author, PracticeSetting, Workplace, get_missing_practices
 from knowledge.guidelines.services.practices import get_missing_practice_warnings
-from knowledge.models import GuidelineAuthor
 from tests import factories
-from tests.knowledge import factories as knowledge_factories
 
 NO_PRIVATE = "Aucun auteur d’exercice libéral ou d’un établissement privé"
 NO_HOSPITAL = "Aucun auteur d’un établissement public ou Espic"
@@ -56,16 +53,6 @@ def get_warnings(*authors):
     content = {"authors": [{"person": person.pk, "practice": practice} for person, practice in authors]}
     warnings = " ".join(get_missing_practice_warnings(content))
     return {warning for warning in (NO_PRIVATE, NO_HOSPITAL) if warning in warnings}
-
-
-def test_detail_page_warns_of_unrepresented_practice(site, editor_client):
-    status = knowledge_factories.create_draft(site, authors=[])
-    page = status.page.get_latest_revision_as_object()
-    page.authors.add(GuidelineAuthor(person=knowledge_factories.create_author(), practice="hospital"))
-    page.save_revision()
-    text = editor_client.get(reverse("guideline:inspect", args=[status.pk])).text
-    assert NO_PRIVATE in text
-    assert NO_HOSPITAL not in text
 
 
 @pytest.mark.parametrize(

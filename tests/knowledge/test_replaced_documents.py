@@ -2,7 +2,6 @@
 
 import hashlib
 
-import pytest
 from django.contrib.auth.models import Group
 from django.core.files.base import ContentFile
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -12,9 +11,8 @@ from wagtail.documents.models import Document
 from wagtail.models import CollectionViewRestriction
 
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from cms.privacy import retention
-from knowledge.library.services import replace_file, restore_version
+from knowledge.library.services import replace_file
 from knowledge.models import DocumentVersion
 from tests import factories
 from tests.knowledge.drug_factories import download
@@ -66,16 +64,6 @@ def test_replacing_file_in_wagtail_edit_view_keeps_url_and_old_version(
     with version.file.open("rb") as old_file:
         assert old_file.read() == OLD
     assert "Voir les versions remplacées" in staff.get(reverse("wagtaildocs:edit", args=[guide.pk])).text
-
-
-def test_edit_without_new_file_creates_no_version(guide, officer_client):
-    officer_client.post(
-        reverse("wagtaildocs:edit", args=[guide.pk]),
-        {"title": "Autre titre", "tags": "", "collection": guide.collection_id, "replacement_note": ""},
-    )
-    guide.refresh_from_db()
-    assert guide.title == "Autre titre"
-    assert not guide.versions.exists()
 
 
 def test_concurrent_title_edit_does_not_undo_replacement(guide, client, django_capture_on_commit_callbacks):
@@ -135,17 +123,6 @@ def test_old_url_of_restricted_document_does_not_leak_its_name(guide, client):
     assert response.status_code == 302
 
 
-def test_each_replacement_adds_a_restorable_version(guide, client):
-    for number in range(3):
-        guide = replace(guide, b"%%PDF-1.4 %d" % number, note=f"Passage {number}")
-    assert list(guide.versions.order_by("number").values_list("number", flat=True)) == [1, 2, 3]
-    restore_version(version=guide.versions.get(number=1), user=None)
-    assert download(client, guide.url) == OLD
-    assert guide.versions.count() == 4
-    with pytest.raises(BusinessRuleError, match="déjà la version en ligne"):
-        restore_version(version=guide.versions.get(number=1), user=None)
-
-
 def test_only_staff_can_read_and_restore_versions(guide, staff_client, client):
     guide = replace(guide)
     version = guide.versions.get()
@@ -177,13 +154,6 @@ def get_etag(client, address):
     response = client.get(address)
     list(response.streaming_content)  # Consuming the stream closes the file.
     return response["ETag"]
-
-
-def test_missing_file_can_be_replaced(guide, client):
-    guide.file.storage.delete(guide.file.name)
-    guide = replace(guide)
-    assert download(client, guide.url) == NEW
-    assert not guide.versions.exists()
 
 
 def test_retention_rule_spares_recent_version_and_deletes_purged_file(

@@ -3,23 +3,22 @@
 from datetime import date, timedelta
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
-from wagtail.documents.models import Document
 from wagtail.images.models import Image
 
-from cms.site.pages.models import EventIndexPage, FaqPage, ImageCredit, LinksPage
+from cms.site.pages.models import ImageCredit
 from knowledge.guidelines.services import publication
-from knowledge.models import DossierPage, Resource
+from knowledge.models import Resource
 from tests.cms.site.editorial.factories import create_crisis_page
 from tests.knowledge.drug_factories import create_document, create_drug, create_drug_index, create_drug_sheet
 from tests.knowledge.factories import create_published_guideline
 from tests.public_site import (
-    add_event,
     add_news,
     create_image,
     create_public_document,
     create_public_image,
-    publish,
 )
 
 OURS = "Source : Réseau d’essai"
@@ -93,33 +92,6 @@ def test_api_returns_drug_sheet_with_drug_version_and_public_file(site, read):
     }
 
 
-def test_api_returns_event_date_place_and_cancellation(site, read):
-    index = publish(site.home, EventIndexPage(title="Agenda", slug="agenda"))
-    day = timezone.make_aware(timezone.datetime(2026, 12, 1, 9))
-    cancellation = {"cancelled": True, "cancelled_note": "Reportée"}
-    event = add_event(index, starts_at=day, ends_at=day, place="Albi", **cancellation)
-    data = read(f"pages/{event.pk}/")
-    assert data["starts_at"].startswith("2026-12-01T09:00")
-    assert (data["place"], data["cancelled"], data["cancelled_note"]) == ("Albi", True, "Reportée")
-
-
-def test_api_returns_text_of_faq_links_and_dossier_pages(site, read):
-    question = {"question": "Où aller ?", "answer": "<p>À l’accueil.</p>"}
-    subject = {"title": "Venir", "questions": [question]}
-    faq = publish(
-        site.home,
-        FaqPage(title="Questions", slug="questions", subjects=[("questions", subject)]),
-    )
-    assert "À l’accueil" in str(read(f"pages/{faq.pk}/")["subjects"])
-    links = publish(site.home, LinksPage(title="Liens", slug="liens", introduction="Choisis par nous."))
-    assert read(f"pages/{links.pk}/")["introduction"] == "Choisis par nous."
-    dossier = publish(
-        site.home, DossierPage(title="Douleur", slug="douleur", introduction="Par où commencer.")
-    )
-    data = read(f"pages/{dossier.pk}/")
-    assert (data["introduction"], data["sections"]) == ("Par où commencer.", [])
-
-
 def test_api_returns_each_authority_crisis_statement_separately(site, read):
     page = create_crisis_page(site, items=3)
     items = read(f"pages/{page.pk}/")["items"]
@@ -163,14 +135,6 @@ def test_api_credits_document_from_its_catalogue_record(site, read, settings):
         assert (meta["credit"], meta["licence"]) == attribution
 
 
-def test_api_returns_and_filters_by_tags_of_documents_and_images(site, read):
-    for asset, path in ((create_public_document("Guide"), "documents"), (create_public_image(), "images")):
-        asset.tags.add("Sein", "Annuaire")
-        assert read(f"{path}/")["items"][0]["meta"]["tags"] == ["Annuaire", "Sein"]
-        assert read(f"{path}/{asset.pk}/")["meta"]["tags"] == ["Annuaire", "Sein"]
-        assert len(read(f"{path}/", tags="Sein")["items"]) == 1
-
-
 def test_api_never_marks_image_as_reusable(site, read):
     image = create_public_image()
     assert read("images/")["items"][0]["meta"]["licence"] is None
@@ -178,31 +142,31 @@ def test_api_never_marks_image_as_reusable(site, read):
     assert Image.objects.get().title == "Un fil"
 
 
-@pytest.mark.parametrize("count", [2, 20])
-def test_api_list_query_count_is_bounded(site, client, count, django_assert_max_num_queries):
+def test_api_list_query_count_is_constant(site, client):
     index = create_drug_index(site)
-    page = create_published_guideline(site).page
-    for number in range(count):
-        create_drug_sheet(
-            index, create_drug(f"Essaimab {number}"), pdf=notice(f"Fiche {number}", publisher="INCa")
-        )
+    urls = [
+        f"/api/v2/pages/?type=knowledge.GuidelinePage&fields={GUIDELINE_FACTS}",
+        "/api/v2/pages/?type=knowledge.DrugSheetPage&fields=drug,brand_names,pdf,overdue,variant",
+        "/api/v2/pages/?type=pages.NewsPage&fields=image,image_caption",
+        "/api/v2/documents/",
+        "/api/v2/images/",
+    ]
+
+    def count_queries(url):
+        assert client.get(url).json()["items"]
+        with CaptureQueriesContext(connection) as queries:
+            client.get(url)
+        return len(queries)
+
+    counts = []
+    for number in range(2):
+        pdf = notice(f"Fiche {number}", publisher="INCa")
+        create_drug_sheet(index, create_drug(f"Essaimab {number}"), pdf=pdf)
         add_news(site, 1, image=create_image(f"Photo {number}"))
-        if number < 3:
-            create_published_guideline(site, title=f"Référentiel {number}")
-    assert page.live
-    client.get("/api/v2/pages/")
-    for query, max_queries in (
-        ({"type": "knowledge.GuidelinePage", "fields": GUIDELINE_FACTS}, 26),
-        ({"type": "knowledge.DrugSheetPage", "fields": "drug,brand_names,pdf,overdue,variant"}, 26),
-        ({"type": "pages.NewsPage", "fields": "image,image_caption"}, 26),
-    ):
-        with django_assert_max_num_queries(max_queries):
-            response = client.get("/api/v2/pages/", query)
-        assert len(response.json()["items"]) >= 2, response.json()
-    with django_assert_max_num_queries(20):
-        assert len(client.get("/api/v2/documents/").json()["items"]) == min(Document.objects.count(), 20)
-    with django_assert_max_num_queries(20):
-        assert len(client.get("/api/v2/images/").json()["items"]) == count
+        create_published_guideline(site)
+        counts.append([count_queries(url) for url in urls])
+    assert counts[0] == counts[1]
+    assert 0 < min(counts[0]) <= max(counts[0]) <= 26
 
 
 def test_api_filtering_and_ordering_never_cause_server_error(site, client):

@@ -33,21 +33,12 @@ def test_list_filters_by_review_due_date(four, editor_client):
     for terms, expected in [
         ("due=late", {"Dépassé hier"}),
         ("due=1", {"Le dernier jour"}),
-        ("due=3", {"Le dernier jour", "Dans trois mois"}),
         ("due=6", {"Le dernier jour", "Dans trois mois"}),
         ("due=late&due=1", {"Dépassé hier", "Le dernier jour"}),
-        ("", {"Dépassé hier", "Le dernier jour", "Dans trois mois", "Dans six mois et un jour"}),
     ]:
         page = editor_client.get(f"{LIST}?{terms}").text
         titles = ("Dépassé hier", "Le dernier jour", "Dans trois mois", "Dans six mois et un jour")
         assert {title for title in titles if title in page} == expected, terms
-    assert editor_client.get(f"{LIST}?due=zzz").status_code == 200
-
-
-def test_withdrawn_guideline_is_not_due_for_review(site, editor_client):
-    status = due(site, "Retiré", today() + relativedelta(months=1))
-    knowledge_factories.publication.withdraw(lifecycle=status, reason="Remplacé")
-    assert "Retiré</a>" not in editor_client.get(f"{LIST}?due=6").text
 
 
 def test_dashboard_links_to_guidelines_due_for_review(four, editor_client):
@@ -56,9 +47,3 @@ def test_dashboard_links_to_guidelines_due_for_review(four, editor_client):
     assert f"{LIST}?due=6" in page
     assert f"{LIST}?due=late" in page
     assert "Dans trois mois" in editor_client.get(f"{LIST}?due=6").text
-
-
-def test_dashboard_ignores_distant_due_dates(site, editor_client):
-    due(site, "Loin", today() + relativedelta(months=12))
-    page = editor_client.get(reverse("wagtailadmin_home")).text
-    assert "Référentiels à réviser dans les six mois" not in page

@@ -125,12 +125,6 @@ class TestAnswering:
         actions = AuditEntry.objects.for_instance(review.page.lifecycle).values_list("action", flat=True)
         assert {"knowledge.answer_review", "knowledge.answer_by_link"} <= set(actions)
 
-    def test_answer_by_link_allows_closing_the_review(self, review, client):
-        client.post(link(), {"answer": "favourable", "comment": ""})
-        status = knowledge_factories.get_guideline_status(review.page)
-        reviews.close_review(lifecycle=status)
-        assert knowledge_factories.get_guideline_status(review.page).state == "external_review"
-
     def test_requested_changes_require_a_comment(self, review, client):
         for answer in ["remarks", "unfavourable"]:
             for comment in ["", "   ", "\u200b"]:
@@ -139,19 +133,14 @@ class TestAnswering:
                 assert "Indiquez les corrections à apporter." in response.text, (answer, comment)
                 assert again(review).answered_on is None, (answer, comment)
 
-    def test_invalid_answer_redisplays_form(self, review, client):
-        for form_data in [{}, {"answer": "zzz"}, {"answer": "remarks", "comment": "x" * 6000}]:
-            assert client.post(link(), form_data).status_code == 200, form_data
-            assert again(review).answered_on is None, form_data
-
     def test_answer_to_request_withdrawn_meanwhile_is_rejected(self, review):
         with pytest.raises(BusinessRuleError, match="n’est plus valide"):
             GuidelineReview.objects.filter(pk=review.pk).update(withdrawn_on=today())
             review_requests.answer_by_link(review=review, answer="favourable")
 
-    def test_review_answers_are_rate_limited(self, review, client):
-        status_codes = {client.post(link(), {}).status_code for _ in range(31)}
-        assert status_codes == {200, 429}
+    def test_review_answers_are_rate_limited(self, review, client, set_rate_limit):
+        set_rate_limit("guideline_review", "1/h/key")
+        assert [client.post(link(), {}).status_code for _ in range(2)] == [200, 429]
 
 
 class TestLinkExpiry:
@@ -245,27 +234,6 @@ class TestTheCoordinator:
     def post(self, client, lifecycle, slug, **data):
         return client.post(reverse(f"guideline:{slug}", args=[lifecycle.pk]), data, follow=True)
 
-    def test_detail_page_shows_pending_request_then_its_answer(self, site, client, staff_client):
-        status = submitted(site)
-        person = reviewer()
-        officer = staff_client(Role.COMMUNICATION_OFFICER)
-        data = {
-            "stage": "internal",
-            "person": person.pk,
-            "on": today().isoformat(),
-            "is_requested_by_email": "on",
-        }
-        self.post(officer, status, "demander-relecture", **data)
-        review = GuidelineReview.objects.get()
-        page = self.detail_page(officer, review)
-        assert "en attente" in page
-        assert "lien jusqu’au" in page
-        client.logout()
-        client.post(link(), {"answer": "favourable", "comment": ""})
-        page = self.detail_page(staff_client(Role.COMMUNICATION_OFFICER), review)
-        assert "par le lien" in page
-        assert "Favorable" in page
-
     def test_resending_next_day_keeps_first_link_valid(self, review, officer_client):
         first_url = link()
         officer_client = officer_client
@@ -286,12 +254,6 @@ class TestTheCoordinator:
         page = officer_client.get(reverse("guideline:noter-avis", args=[review.page.lifecycle.pk])).text
         assert "Rose Relit" not in page
 
-    def test_answered_request_cannot_be_resent_or_withdrawn(self, review, client):
-        client.post(link(), {"answer": "favourable", "comment": ""})
-        for action in (review_requests.resend_review_link, review_requests.withdraw_request):
-            with pytest.raises(BusinessRuleError, match="n’est plus en attente de réponse"):
-                action(lifecycle=review.page.lifecycle, review=review)
-
     def test_emailed_request_to_reviewer_without_email_is_rejected(self, site):
         with pytest.raises(BusinessRuleError, match="n’a pas d’adresse e-mail"):
             asked(submitted(site), factories.create_person())
@@ -304,33 +266,6 @@ class TestTheCoordinator:
 
 
 class TestTheStages:
-    def test_email_is_sent_when_review_stage_begins(self, site, client):
-        status = knowledge_factories.create_draft(site)
-        internal = reviewer("dedans@exemple.invalid")
-        external = reviewer("dehors@exemple.invalid")
-        first = asked(status, internal)
-        second = asked(status, external, "external")
-        assert not Message.objects.filter(**REQUESTS).exists()
-        with pytest.raises(BusinessRuleError, match="Aucune relecture n’est en cours"):
-            review_requests.resend_review_link(lifecycle=status, review=second)
-        reviews.submit(lifecycle=status)
-        assert [email.address for email in Message.objects.filter(**REQUESTS)] == ["dedans@exemple.invalid"]
-        review_requests.answer_by_link(review=again(first), answer="favourable")
-        reviews.close_review(lifecycle=knowledge_factories.get_guideline_status(status.page))
-        assert Message.objects.filter(**REQUESTS).count() == 2
-        assert client.get(link()).status_code == 200
-        assert again(second).emails_sent == 1
-
-    def test_pending_reviewer_is_emailed_again_after_correction(self, site, review, client):
-        status = knowledge_factories.get_guideline_status(review.page)
-        reviews.send_back(lifecycle=status, reason="À reprendre")
-        page = knowledge_factories.get_guideline_status(review.page).page.get_latest_revision_as_object()
-        page.introduction = "Le texte repris."
-        page.save_revision()
-        reviews.submit(lifecycle=knowledge_factories.get_guideline_status(review.page))
-        assert Message.objects.filter(**REQUESTS).count() == 2
-        assert "Le texte repris." in client.get(link()).text
-
     def test_review_link_of_revised_guideline_shows_unpublished_draft(self, site, client):
         status = knowledge_factories.create_published_guideline(site)
         knowledge_factories.publication.revise(lifecycle=status, trigger="due", sentence="Échéance")

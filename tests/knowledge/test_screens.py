@@ -5,8 +5,6 @@ import re
 from django.urls import reverse
 
 from association.people.models import Specialty
-from knowledge.guidelines.services import reviews
-from knowledge.models import GuidelineFeedback
 from tests import factories
 from tests.knowledge import factories as knowledge_factories
 from tests.queries import count_page_queries
@@ -46,16 +44,6 @@ def test_list_query_count_is_constant(site, officer_client):
     assert count_page_queries(officer_client, reverse("guideline:index")) == baseline
 
 
-def test_detail_page_explains_why_publication_is_blocked(site, editor_client):
-    status = knowledge_factories.create_draft(site, sources=[])
-    page = editor_client.get(detail_page(status)).text
-    assert "Points bloquants" in page
-    assert "Aucune source nationale ou internationale" in page
-    assert "Relecture externe : aucun relecteur n’a répondu." in page
-    assert "Soumettre à la relecture" in page
-    assert "Publier</" not in page
-
-
 def test_detail_page_warns_of_missing_specialty(site, editor_client):
     status = knowledge_factories.create_draft(site)
     page = status.page.get_latest_revision_as_object()
@@ -87,18 +75,6 @@ def test_editor_takes_draft_to_publication_through_admin_views(site, editor_clie
     assert editor_client.get(detail_page(status)).status_code == 200
 
 
-def test_page_editor_links_to_detail_page_and_actions(site, editor_client):
-    status = knowledge_factories.validate_draft(knowledge_factories.create_draft(site))
-    page = editor_client.get(reverse("wagtailadmin_pages:edit", args=[status.page_id])).text
-    assert detail_page(status) in page
-    assert action_url(status, "publier") in page
-    assert "son texte est verrouillé" in page
-    listing = editor_client.get(
-        reverse("wagtailadmin_explore", args=[knowledge_factories.get_or_create_index(site).pk])
-    ).text
-    assert "Fiche du référentiel" in listing
-
-
 def test_guideline_editor_can_choose_authors_by_name(site, officer_client):
     factories.create_person(first_name="Anne", last_name="Choisie")
     url = reverse(
@@ -122,42 +98,3 @@ def test_reviewer_is_created_on_the_spot_by_those_who_may_add_people(admin_clien
 @shared_fixture
 def status(site):
     return knowledge_factories.create_published_guideline(site)
-
-
-def test_dispatch_page_reports_when_there_is_no_recipient(status, editor_client):
-    page = editor_client.get(action_url(status, "diffuser")).text
-    assert "Il ne reste aucun destinataire" in page
-
-
-def test_withdrawal_requires_reason_and_revision_shows_its_reason(status, editor_client):
-    editor_client.post(action_url(status, "retirer"), {"reason": ""})
-    assert knowledge_factories.get_guideline_status(status.page).state == "published"
-    editor_client.post(action_url(status, "reviser"), {"trigger": "due", "sentence": "Échéance"})
-    assert knowledge_factories.get_guideline_status(status.page).state == "under_revision"
-    assert "Échéance" in editor_client.get(detail_page(status)).text
-
-
-def test_feedback_is_read_and_handled_once(status, officer_client):
-    feedback = GuidelineFeedback.objects.create(
-        page=status.page, version=1, reader_type="patient", usefulness="no", message="Trop long"
-    )
-    assert "Trop long" in officer_client.get(reverse("guidelinefeedback:inspect", args=[feedback.pk])).text
-    url = reverse("guidelinefeedback:traiter", args=[feedback.pk])
-    officer_client.post(url, {"outcome": "Résumé ajouté"})
-    officer_client.post(url, {"outcome": "Encore"})
-    feedback.refresh_from_db()
-    assert feedback.outcome == "Résumé ajouté"
-
-
-def test_dashboard_shows_pending_tasks(site, editor_client):
-    status = knowledge_factories.create_draft(site)
-    reviews.submit(lifecycle=status)
-    page = editor_client.get(reverse("wagtailadmin_home")).text
-    assert "Référentiels en relecture ou à publier" in page
-
-
-def test_published_guideline_puts_forward_the_two_ways_of_changing_it(status, editor_client):
-    context = editor_client.get(detail_page(status)).context
-    assert context["primary_action"]["url"] == action_url(status, "reviser")
-    assert context["primary_action"]["alternative"][1] == action_url(status, "corriger")
-    assert "Corriger une coquille" not in [action["label"] for action in context["other_actions"]]

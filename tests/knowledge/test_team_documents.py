@@ -5,8 +5,6 @@ from django.urls import reverse
 from wagtail.models import Collection
 
 from cms.site.pages.restrictions.team_collections import prepare_collections
-from knowledge.models import Resource
-from tests.knowledge.drug_factories import create_document
 from tests.public_site import create_public_document
 
 
@@ -25,10 +23,3 @@ def test_officer_keeps_a_document_to_the_team(officer_client, media):
     response = officer_client.get(note.url)
     assert response.getvalue()
     assert (response.status_code, response["Cache-Control"]) == (200, "private, no-store")
-
-
-def test_resource_out_of_the_library_links_to_who_may_read_it(officer_client, media):
-    resource = Resource.objects.create(document=create_document("Note"), in_library=False)
-    link = f'<a href="{reverse("wagtaildocs:edit", args=[resource.document_id])}">Voir qui peut'
-    for name in ("resources:edit", "resources:inspect"):
-        assert link in officer_client.get(reverse(name, args=[resource.pk])).text

@@ -14,6 +14,7 @@ from association.membership.joining.services.admissions import welcome
 from association.membership.services.memberships import admit
 from cms.backoffice.roles import Role
 from knowledge.guidelines.services import publication
+from knowledge.validated_files import get_file_lock_reason
 from tests import factories
 from tests.images import make_png
 from tests.knowledge import drug_factories
@@ -76,7 +77,8 @@ def test_changing_drug_sheet_file_requires_publish_permission(site, request, cli
 
 
 @pytest.mark.parametrize("waits_for", ["its day", "approval"])
-def test_file_of_drug_sheet_awaiting_approval_is_locked(site, officer_client, create_staff_user, waits_for):
+def test_file_of_drug_sheet_awaiting_approval_is_locked(site, create_staff_user, waits_for):
+    officer = create_staff_user(Role.COMMUNICATION_OFFICER)
     page = drug_factories.create_drug_sheet(
         drug_factories.create_drug_index(site), drug_factories.create_drug(), validated_on="2026-05-12"
     )
@@ -84,15 +86,14 @@ def test_file_of_drug_sheet_awaiting_approval_is_locked(site, officer_client, cr
     page.go_live_at = timezone.now() + timedelta(days=7)
     revision = page.save_revision()
     if waits_for == "approval":
-        page.get_workflow().start(page, create_staff_user(Role.COMMUNICATION_OFFICER))
+        page.get_workflow().start(page, officer)
     else:
         revision.publish()
-    new = SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 tout neuf")
-    assert "Ce fichier est utilisé dans" in replace(officer_client, "wagtaildocs", page.pdf, new).text
+    assert "Ce fichier est utilisé dans" in get_file_lock_reason(page.pdf, officer)
 
 
 @pytest.mark.parametrize("published_before", [False, True])
-def test_decision_tree_is_locked_during_review(site, editor_client, published_before):
+def test_decision_tree_is_locked_during_review(site, published_before):
     image = create_image("Arbre")
     tree = ("tree", {"title": "Bilan", "image": image, "text": "<p>Si A, alors B.</p>"})
     if published_before:
@@ -104,12 +105,8 @@ def test_decision_tree_is_locked_during_review(site, editor_client, published_be
         status = knowledge_factories.get_guideline_status(page)
     else:
         status = knowledge_factories.create_draft(site, body=[tree])
-    other = SimpleUploadedFile("autre.png", make_png(300, 200), "image/png")
-    knowledge_factories.complete_reviews(status)
-    assert (
-        "relu ou validé, et ne peut pas être modifié"
-        in replace(editor_client, "wagtailimages", image, other).text
-    )
+    knowledge_factories.set_state(status, "internal_review")
+    assert "relu ou validé" in get_file_lock_reason(image, factories.UserFactory(is_superuser=True))
 
 
 def asked_to_sign():

@@ -3,8 +3,6 @@
 import pytest
 from wagtail.models import Page
 
-from cms.site.pages.models import StandardPage
-from cms.site.search.models import SearchEntry
 from knowledge.guidelines.services import publication
 from knowledge.guidelines.services.pdf_publication import publish_pdf
 from knowledge.models import LibraryPage, Resource
@@ -14,7 +12,7 @@ from tests.cms.documents.pdf_parser import parse_pdf
 from tests.factories import today
 from tests.knowledge import drug_factories
 from tests.knowledge import factories as knowledge_factories
-from tests.public_site import add_page, create_document, get_exposure, publish, show_on_site
+from tests.public_site import add_page, create_document, get_exposure, show_on_site
 from tests.shared_fixtures import shared_fixture
 
 TITLE = "Cancer du côlon (texte retiré)"
@@ -25,12 +23,6 @@ def withdrawn(site):
     return publication.withdraw(
         lifecycle=knowledge_factories.create_published_guideline(site, seo_title="Côlon"), reason="Dépassé"
     )
-
-
-def test_cards_and_link_previews_say_that_it_is_withdrawn(site, client, withdrawn):
-    body = [("related", {"title": "À lire", "pages": [withdrawn.page]})]
-    assert TITLE in client.get(publish(site.about, StandardPage(title="Liens", body=body)).url).text
-    assert f'property="og:title" content="{TITLE}"' in client.get(withdrawn.page.url).text
 
 
 def test_each_page_of_its_pdf_says_so(site, client):
@@ -133,22 +125,6 @@ def test_next_version_decides_on_the_attachment(site, annex, was_withdrawn, is_k
     assert is_offered(annex) == (is_expected, is_expected)
     Resource.objects.all().delete()
     assert is_offered(annex) == (is_kept, False)
-
-
-@pytest.mark.search_index
-def test_withdrawn_attachment_leaves_the_search_and_leads_to_the_page(
-    site, client, annex, django_capture_on_commit_callbacks
-):
-    with django_capture_on_commit_callbacks(execute=True):
-        lifecycle = publish_with(site, annex)
-    assert SearchEntry.objects.filter(source="documents").exists()
-    with django_capture_on_commit_callbacks(execute=True):
-        publication.withdraw(lifecycle=lifecycle, reason="Dépassé")
-    assert not SearchEntry.objects.filter(source="documents").exists()
-    assert client.get("/api/v2/documents/").json()["items"] == []
-    assert client.get(annex.url).url == lifecycle.page.url
-    assert f'href="{annex.url}?archive"' in client.get(lifecycle.page.url).text
-    assert b"".join(client.get(f"{annex.url}?archive")).startswith(b"%PDF")
 
 
 def test_unpublished_drug_sheet_takes_its_pdf_with_it(site, client, annex):

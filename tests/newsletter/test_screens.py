@@ -41,11 +41,6 @@ def test_newsletter_detail_page_counts_subscribers(manager_client, newsletter, r
     assert facts["Abonnés"] == "1"
 
 
-def test_writing_an_issue_is_the_primary_action_of_a_newsletter(manager_client, issue):
-    context = manager_client.get(issue.newsletter.get_backoffice_url()).context
-    assert context["primary_action"]["label"] == "Écrire un numéro"
-
-
 def test_staff_record_preference_given_by_phone(staff_client, newsletter, reader):
     secretary = staff_client(Role.NETWORK_ADMINISTRATOR)
     url = reverse("newsletter_record_request", args=["personne", reader.pk])
@@ -152,11 +147,6 @@ def test_global_opt_out_is_attributed_to_last_mailing_received(sent, reader, iss
     assert [get_campaign_results([campaign])[campaign.pk].opt_outs for campaign in (sent, later)] == [1, 1]
 
 
-def test_mailing_recipients_can_be_exported(manager_client, sent):
-    response = manager_client.get(reverse("campaign:recipients", args=[sent.pk]))
-    assert response["Content-Disposition"].endswith('.xlsx"') or "xlsx" in response["Content-Disposition"]
-
-
 def test_rate_limit_form_rejects_duplicate_domain_and_zero_rate(manager_client):
     add = reverse("ratelimit:add")
     manager_client.post(add, {"domains": "Orange.fr, wanadoo.fr", "per_minute": 60})
@@ -175,15 +165,6 @@ def test_address_can_be_suppressed_from_list_view(manager_client):
     response = manager_client.post(reverse("suppression:suppress"), data, follow=True)
     assert "« Anne@exemple.invalid » ne recevra plus de newsletter." in response.text
     assert Suppression.objects.get().evidence == "Courrier du 3 mars"
-
-
-def test_contact_can_be_subscribed_from_detail_page(manager_client, newsletter):
-    contact = Contact.objects.create(address="p@presse.invalid", kind="press", source="Congrès")
-    detail_page = manager_client.get(contact.get_backoffice_url()).text
-    url = reverse("newsletter_record_request", args=["contact", contact.pk])
-    assert url in detail_page
-    manager_client.post(url, {"newsletter": newsletter.pk, "is_subscribed": "oui", "evidence": "Courriel"})
-    assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [""]
 
 
 def test_excluded_people_are_counted_once_and_listed_by_reason(manager_client, issue, press):

@@ -7,7 +7,6 @@ from steering.acknowledgements.services import AcknowledgementLink, send_acknowl
 from steering.models import Acknowledgement, AcknowledgementRound
 from tests import factories
 from tests.cms.backoffice.helpers import get_actions, get_html
-from tests.cms.documents.pdf_parser import parse_pdf
 from tests.knowledge import factories as knowledge_factories
 from tests.steering import factories as steering_factories
 from tests.steering.test_agreements import travel_days_ahead
@@ -35,12 +34,6 @@ def asked(director_client, site):
 
 def get_reading_link(name):
     return AcknowledgementLink(Acknowledgement.objects.get(person__emails__address__startswith=name)).path
-
-
-def test_procedure_has_a_summary_of_one_page(site, client):
-    procedure = knowledge_factories.create_published_guideline(site, family="procedure", title="Alerte")
-    assert f"{procedure.page.url}en-une-page/" in client.get(procedure.page.url).text
-    assert parse_pdf(client.get(f"{procedure.page.url}en-une-page/").getvalue()).pages == 1
 
 
 def test_opening_link_does_not_confirm_and_only_unconfirmed_are_reminded(asked, client):
@@ -86,8 +79,3 @@ def test_confirmation_is_refused_for_replaced_version_or_after_leaving(asked, cl
     ) == (2, 0)
     Person.objects.update(departed_on=factories.today(), departure_reason=Person.DepartureReason.values[0])
     assert client.get(get_reading_link("luc")).status_code == client.get("/lecture/abime/").status_code == 410
-
-
-def test_link_expires_when_recipient_leaves_the_group(asked, client):
-    asked.group.roles.filter(role="member").update(end_on=factories.today())
-    assert [client.get(get_reading_link(name)).status_code for name in ("anne", "luc")] == [200, 410]

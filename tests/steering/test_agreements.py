@@ -55,8 +55,7 @@ def test_expired_agreement_stays_on_dashboard_until_decided(director_client):
     agreement = steering_factories.create_agreement(title="Locaux", last_on=days_from_today(-40))
     assert "Locaux" in director_client.get("/admin/").text
     director_client.post(f"/admin/agreement/finir/{agreement.pk}/", {"last_on": days_from_today(-40)})
-    director_client.get("/admin/")
-    assert "Locaux" not in director_client.get("/admin/").text
+    assert Agreement.objects.to_renew() == []
     assert Agreement.objects.get().status_display == "Terminée"
 
 

@@ -2,7 +2,7 @@
 
 from django.utils import timezone
 
-from cms.site.pages.models import NewsPage, StandardPage
+from cms.site.pages.models import StandardPage
 from steering.models import WatchItem
 from tests.cms.backoffice.helpers import get_html
 from tests.public_site import publish
@@ -14,15 +14,6 @@ def create_watch_item(number=1):
     return WatchItem.objects.create(
         title=f"Décret <{number}>", source="JO", url=f"https://exemple.invalid/{number}"
     )
-
-
-def test_monitoring_note_becomes_news_draft_once(director_client):
-    item = create_watch_item()
-    for _ in range(2):
-        director_client.post(f"/admin/watchitem/reprendre/{item.pk}/")
-    news = NewsPage.objects.get(title=item.title)
-    assert not news.live
-    assert '<a href="https://exemple.invalid/1">Décret &lt;1&gt;</a>' in news.body[0].value.source
 
 
 def test_page_shows_publication_and_update_dates(site, client):

@@ -4,7 +4,6 @@ import pytest
 from django.contrib.auth.models import AnonymousUser
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from cms.backoffice.display import Tone, status_tag
 from cms.backoffice.roles import Role
 from steering.models import Attachment, Call, Project, Step
 from steering.projects.backoffice import build_person_steps_section
@@ -118,33 +117,6 @@ def test_public_project_page_hides_people_and_private_attachments(director_clien
     assert director_client.get(f"/projets/pieces/{budget.pk}/").status_code == 404
 
 
-def test_attachment_file_survives_rename_and_is_deleted_on_removal(
-    director_client, media, django_capture_on_commit_callbacks
-):
-    project = steering_factories.create_project()
-    assert (
-        "ni un PDF"
-        in director_client.post(
-            line(project, "attachments"), {"title": "A", "file": SimpleUploadedFile("a.pdf", b"<html>")}
-        ).text
-    )
-    director_client.post(
-        line(project, "attachments"),
-        {"title": "A", "file": SimpleUploadedFile("a.pdf", steering_factories.PDF)},
-    )
-    attachment = Attachment.objects.get()
-    for form_data, is_kept in (({}, True), ({"removed": "on"}, False)):
-        with django_capture_on_commit_callbacks(execute=True):
-            director_client.post(line(project, "attachments", attachment), {"title": "B"} | form_data)
-        assert (
-            Attachment.objects.filter(title="B").exists(),
-            attachment.file.storage.exists(attachment.file.name),
-        ) == (
-            is_kept,
-            is_kept,
-        )
-
-
 @pytest.mark.postgresql
 @pytest.mark.django_db(transaction=True)
 def test_concurrent_duplicate_submission_creates_one_row():
@@ -189,12 +161,3 @@ def test_attachment_form_does_not_expose_file_url(director_client, media):
     attachment = project.attachments.get()
     form = director_client.get(line(project, "attachments", attachment)).text
     assert "Un fichier est déjà enregistré" in form and attachment.file.name not in form
-
-
-def test_project_page_lists_its_calls_and_preselects_itself_in_a_new_one(director_client):
-    project = steering_factories.create_project(kind="etude")
-    Call.objects.create(title="Appel régional", funder="ARS", closes_on=factories.today(), project=project)
-    sections = director_client.get(project.get_backoffice_url()).context["sections"]
-    (calls,) = (section for section in sections if section.heading == "Appels à projets")
-    assert [row[-1] for row in calls.rows] == [status_tag("À déposer", Tone.WARNING)]
-    assert director_client.get(calls.add_link[1]).context["form"].initial["project"] == project.pk

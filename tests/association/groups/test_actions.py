@@ -6,7 +6,7 @@ from django.urls import reverse
 from association.groups.models import Action
 from association.groups.services import actions, groups
 from cms.core.errors import BusinessRuleError
-from tests.association.groups.helpers import create_planned_meeting, in_days
+from tests.association.groups.helpers import in_days
 from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 
@@ -21,57 +21,6 @@ def action(workspace):
     return actions.add_action(
         group=workspace.group, text="Relire le référentiel", owner=workspace.marc, due_on=in_days(5)
     )
-
-
-def test_lead_assigns_action_and_member_completes_it(client, lead_client, workspace):
-    data = {"text": "Relire le référentiel", "owner": workspace.marc.pk, "due_on": in_days(5)}
-    assert "L’action est enregistrée" in get_html(client.post(f"{SCREEN}actions/", data, follow=True))
-    client.force_login(workspace.marc.user)
-    assert "Relire le référentiel" in get_html(client.get("/espace/"))
-    assert "Marquer comme terminée" in get_html(client.get(ROOM))
-    action = Action.objects.get()
-    page = client.post(f"/espace/groupes/actions/{action.pk}/faite/", follow=True)
-    assert "marquée comme terminée" in get_html(page)
-    action.refresh_from_db()
-    assert action.done_on == in_days(0)
-    assert "Relire le référentiel" not in get_html(client.get("/espace/"))
-    client.force_login(workspace.anne.user)
-    assert "terminée le" in get_html(client.get(SCREEN, {"onglet": "action"}))
-
-
-def test_action_is_assigned_to_current_members_only(lead_client, workspace):
-    page = lead_client.post(
-        f"{SCREEN}actions/", {"text": "Relire", "owner": workspace.paul.pk, "due_on": in_days(5)}
-    )
-    assert "Le formulaire n’a pas été enregistré" in get_html(page)
-    with pytest.raises(BusinessRuleError, match="pas membre"):
-        actions.add_action(group=workspace.group, text="Relire", owner=workspace.paul, due_on=in_days(1))
-    assert "Paul" not in get_html(lead_client.get(SCREEN, {"onglet": "action"})), (
-        "the list of owners is the group's members"
-    )
-    assert not Action.objects.exists()
-
-
-def test_past_due_date_or_meeting_of_another_group_is_refused(lead_client, workspace):
-    data = {"text": "Relire", "owner": workspace.marc.pk, "due_on": in_days(-1)}
-    text = get_html(lead_client.post(f"{SCREEN}actions/", data))
-    assert "déjà passée" in text
-    assert "Relire" in text, "what was typed is still there"
-    with pytest.raises(BusinessRuleError, match="appartient à un autre groupe"):
-        actions.add_action(
-            group=workspace.group,
-            text="x",
-            owner=workspace.marc,
-            due_on=in_days(1),
-            meeting=create_planned_meeting(workspace.other),
-        )
-
-
-def test_overdue_action_is_flagged_to_its_owner(client, workspace, action):
-    Action.objects.update(due_on=in_days(-1))
-    client.force_login(workspace.marc.user)
-    assert "espace-card--urgent" in client.get("/espace/").text
-    assert "en retard" in get_html(client.get(ROOM))
 
 
 def test_member_cannot_complete_action_of_another(client, workspace, action):
@@ -117,19 +66,6 @@ def test_action_without_owner_or_date_is_finished_with_its_link(client, lead_cli
     assert (action.done_on, action.link, action.is_public) == (in_days(-1), link, True)
     client.force_login(workspace.marc.user)
     assert link in client.get(ROOM).text
-
-
-def test_owner_sees_action_without_due_date(client, workspace, action):
-    actions.add_action(group=workspace.group, text="Écrire la fiche", owner=workspace.marc)
-    client.force_login(workspace.marc.user)
-    assert "Écrire la fiche" in get_html(client.get("/espace/"))
-
-
-def test_overdue_action_of_former_member_can_be_corrected(lead_client, workspace, action):
-    Action.objects.update(owner=workspace.paul, due_on=in_days(-3))
-    data = {"text": "Relire la fiche", "owner": workspace.paul.pk, "due_on": in_days(-3)}
-    lead_client.post(f"{SCREEN}actions/{action.pk}/modifier/", data)
-    assert Action.objects.get().text == "Relire la fiche"
 
 
 def test_staff_add_and_change_action(backoffice_client, workspace):

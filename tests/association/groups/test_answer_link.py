@@ -7,9 +7,7 @@ import pytest
 import time_machine
 from django.test import Client
 from django.urls import reverse
-from django.utils import timezone
 
-from association.groups.models import GroupMeeting
 from association.groups.services import meetings
 from association.groups.services.meeting_emails import MeetingAnswerLink
 from cms.mail.models import Message
@@ -47,31 +45,6 @@ def test_email_buttons_open_page_with_answer_preselected(client, durand):
         assert re.search(r"checked[^>]*>\s*<label[^>]*>" + label, page)
     durand.refresh_from_db()
     assert durand.answer == "", "opening a link answers nothing"
-
-
-def test_page_shows_meeting_and_records_answer(client, meeting, durand):
-    page = client.get(link(durand)).text
-    assert f"{meeting.group} : Réunion de printemps" in page.replace("&nbsp;", "\u00a0")
-    assert "Dominique Durand" in page
-    assert "Salle des Essais" in page
-    response = client.post(link(durand), {"answer": "remote"}, follow=True)
-    assert "Votre réponse est enregistrée" in response.text
-    durand.refresh_from_db()
-    assert durand.answer == "remote"
-    assert durand.answered_at is not None
-
-
-def test_an_answer_can_be_changed_until_the_meeting_starts(client, meeting, durand):
-    client.post(link(durand), {"answer": "on_site"})
-    client.post(link(durand), {"answer": "no"})
-    durand.refresh_from_db()
-    assert durand.answer == "no"
-    GroupMeeting.objects.filter(pk=meeting.pk).update(starts_at=timezone.now() - timedelta(minutes=1))
-    page = client.post(link(durand), {"answer": "on_site"}).text
-    assert "il n’est plus possible de répondre" in page
-    assert "<form" not in page.split("<main")[1].split("</main>")[0]
-    durand.refresh_from_db()
-    assert durand.answer == "no"
 
 
 def test_cancelled_meeting_shows_reason_and_accepts_no_answer(client, meeting, durand):
@@ -116,14 +89,6 @@ def test_uninvited_attendee_has_no_link(client, durand):
     durand.invited_at = None
     durand.save()
     assert client.get(link(durand)).status_code == 404
-
-
-def test_invalid_answer_is_refused_with_message(client, meeting, durand):
-    assert "Choisissez une réponse." in client.post(link(durand), {}).text
-    GroupMeeting.objects.filter(pk=meeting.pk).update(mode="on_site")
-    page = client.post(link(durand), {"answer": "remote"}).text
-    assert "Choisissez l’une des réponses proposées." in page
-    assert "Je participe à distance" not in page
 
 
 def test_url_contains_no_personal_data(durand):

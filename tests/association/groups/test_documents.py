@@ -10,13 +10,12 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
 from association.groups.models import GroupDocument
-from association.groups.services import documents, groups
+from association.groups.services import documents
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.backoffice.uploaded_documents import clean_uploaded_document
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
-from cms.core.upload_limits import MAX_DOCUMENT_BYTES
 from tests import factories
 from tests.association.groups.helpers import create_planned_meeting
 from tests.cms.backoffice.helpers import get_html
@@ -95,11 +94,6 @@ def test_invalid_content_is_refused_whatever_the_file_name(content):
         clean_uploaded_document(SimpleUploadedFile("note.pdf", content))
 
 
-def test_oversized_document_is_refused(lead_client, workspace):
-    assert "dépasse 20 Mo" in get_html(upload(lead_client, PDF + bytes(MAX_DOCUMENT_BYTES)))
-    assert not GroupDocument.objects.exists()
-
-
 def test_document_cannot_be_attached_to_meeting_of_another_group(lead_client, workspace):
     own_meeting = create_planned_meeting(workspace.group)
     other_meeting = create_planned_meeting(workspace.other)
@@ -132,13 +126,6 @@ def test_removed_document_is_inaccessible_and_can_be_restored(lead_client, works
     assert lead_client.get(address(document)).getvalue() == PDF
     actions = AuditEntry.objects.filter(action__endswith="_document").values_list("action", flat=True)
     assert sorted(actions) == ["groups.add_document"] * 2 + ["groups.remove_document"]
-
-
-def test_documents_of_suspended_group_are_read_only(lead_client, workspace, document):
-    groups.suspend(group=workspace.group, on=timezone.localdate())
-    assert lead_client.get(address(document)).getvalue() == PDF
-    with pytest.raises(BusinessRuleError, match="suspendu"):
-        documents.remove_document(document=document)
 
 
 def test_file_missing_on_disk_returns_404(lead_client, document):

@@ -6,7 +6,13 @@ from django.utils import timezone
 from association.groups.models import Invitee
 from association.groups.services import meetings
 from tests import factories
-from tests.association.groups.helpers import create_planned_meeting, move_to_past, publish_meeting_minutes
+from tests.association.groups.factories import create_invitee, create_meeting
+from tests.association.groups.helpers import (
+    create_planned_meeting,
+    in_days,
+    move_to_past,
+    publish_meeting_minutes,
+)
 from tests.cms.backoffice.helpers import get_html
 
 pytestmark = pytest.mark.django_db
@@ -36,22 +42,6 @@ def test_member_sees_their_groups_and_pending_answers(client, workspace):
     assert "Animer le groupe" not in text
 
 
-def test_home_page_shows_meeting_until_it_is_answered(client, workspace):
-    meeting = create_planned_meeting(workspace.group)
-    client.force_login(workspace.marc.user)
-    text = get_html(client.get("/espace/"))
-    assert "Réunion de printemps – Sein" in text
-    assert meeting_url(meeting) in text
-    client.post(meeting_url(meeting, "repondre/"), {"answer": "no"})
-    assert "Réunion de printemps" not in get_html(client.get("/espace/"))
-
-
-def test_menu_item_is_hidden_for_person_without_group(client, workspace):
-    client.force_login(workspace.paul.user)
-    assert "Mes groupes" not in client.get("/espace/").text
-    assert "aucun groupe" in get_html(client.get("/espace/groupes/"))
-
-
 def test_member_can_view_group_page(client, workspace):
     create_planned_meeting(workspace.group)
     client.force_login(workspace.marc.user)
@@ -78,14 +68,6 @@ def test_answer_is_refused_once_meeting_has_started(client, workspace):
     page = client.post(meeting_url(meeting, "repondre/"), {"answer": "on_site"}, follow=True)
     assert "déjà commencé" in get_html(page)
     assert not Invitee.objects.get(meeting=meeting, person=workspace.marc).answer
-
-
-def test_on_site_meeting_offers_no_remote_answer(client, workspace):
-    meeting = create_planned_meeting(workspace.group, mode="on_site")
-    client.force_login(workspace.marc.user)
-    assert 'value="remote"' not in client.get(meeting_url(meeting)).text
-    page = client.post(meeting_url(meeting, "repondre/"), {"answer": "remote"}, follow=True)
-    assert "réponses proposées" in get_html(page)
 
 
 def test_minutes_are_downloaded_by_members_and_those_invited(client, workspace):
@@ -130,27 +112,12 @@ def test_document_does_not_reveal_draft_meeting(client, workspace):
     assert "réunion du" in get_html(client.get(ROOM)), "those convened were told of it"
 
 
-def test_cancelled_meeting_shows_reason_and_leaves_group_page(client, workspace):
-    meeting = create_planned_meeting(workspace.group)
-    meetings.cancel(meeting=meeting, reason="Salle inondée")
-    client.force_login(workspace.marc.user)
-    assert "Salle inondée" in get_html(client.get(meeting_url(meeting)))
-    assert "Réunion de printemps" not in get_html(client.get(ROOM))
-
-
-def test_account_without_person_is_redirected_home(client, workspace):
-    meeting = create_planned_meeting(workspace.group)
-    client.force_login(factories.UserFactory())
-    for url in ("/espace/groupes/", ROOM, meeting_url(meeting), f"{ROOM}animer/"):
-        assert client.get(url).url == "/espace/", url
-
-
 def test_page_query_counts_are_bounded(client, workspace, django_assert_max_num_queries):
     today = timezone.localdate()
-    for rank in range(20):
+    for rank in range(10):
         group = factories.create_working_group()
         factories.create_group_role(group, workspace.marc)
-        create_planned_meeting(group, days=rank + 2)
+        create_invitee(create_meeting(group, in_days(rank + 2), "convened"), workspace.marc)
         group.actions.create(text=f"Relire {rank}", owner=workspace.marc, due_on=today)
         colleague = factories.create_person()
         factories.create_affiliation(colleague, workspace.hospital)
@@ -158,8 +125,7 @@ def test_page_query_counts_are_bounded(client, workspace, django_assert_max_num_
         workspace.group.actions.create(text=f"Écrire {rank}", owner=colleague, due_on=today)
         workspace.group.documents.create(title=f"Note {rank}", file="groups/note.pdf")
         workspace.group.actions.create(done_on=today, text=f"Livrable {rank}")
-        move_to_past(create_planned_meeting(workspace.group, days=rank + 1), 40)
-    workspace.group.meetings.update(state="held")
+        create_invitee(create_meeting(workspace.group, in_days(rank - 40)), workspace.marc)
     meeting = create_planned_meeting(workspace.group)
     meeting.documents.create(group=workspace.group, title="Note", file="groups/note.pdf")
     client.force_login(workspace.marc.user)

@@ -72,9 +72,9 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, create_staff_u
     client.force_login(workspace.anne.user if is_lead else create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR))
     paul = workspace.paul.preferred_email if is_lead else workspace.paul.pk
 
-    def post(staff_name, lead_name, *args, **data):
+    def post(staff_name, lead_name, *args, follow=False, **data):
         url = reverse(lead_name, args=["sein", *args]) if is_lead else reverse(staff_name, args=args)
-        return client.post(url, {"group": workspace.group.pk} | data, follow=True)
+        return client.post(url, {"group": workspace.group.pk} | data, follow=follow)
 
     def open_form(staff_name, tab, field):
         lead_url = reverse("espace_group_lead", args=["sein"], query={"onglet": tab})
@@ -111,7 +111,7 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, create_staff_u
         "Ma décision", "", "Une autre"
     )
     decisions.record_decisions(meeting=meeting, decisions=[("La leur", "majority")])
-    conflict = post("groupmeeting:noter", "lead_record", meeting.pk, **notes)
+    conflict = post("groupmeeting:noter", "lead_record", meeting.pk, follow=True, **notes)
     for expected in ("entre-temps", "Mon texte", "Une autre", "La leur (à la majorité)"):
         assert expected in get_html(conflict), expected
     notes = answer_conflicts(conflict, "both")
@@ -129,11 +129,12 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, create_staff_u
         post("groupmeeting:publier", "lead_minutes", meeting.pk, **data)
     assert GroupMeeting.objects.get().minutes_version == 2
     for name, content, message in (
-        ("cr.doc", b"texte", "au format Word"),
         ("cr.pdf", b"texte", "au format Word"),
         ("cr.docx", make_docx(""), "ouvre la nouvelle version"),
     ):
-        page = post("groupmeeting:publier", "lead_minutes", meeting.pk, upload=ContentFile(content, name))
+        page = post(
+            "groupmeeting:publier", "lead_minutes", meeting.pk, follow=True, upload=ContentFile(content, name)
+        )
         assert message in get_html(page)
     assert GroupMeeting.objects.get().minutes_version == 3
     download = client.get(reverse("espace_minutes", args=[meeting.pk]))

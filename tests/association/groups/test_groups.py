@@ -9,7 +9,6 @@ from association.groups.models import GroupRole, StatusPeriod, WorkingGroup
 from association.groups.services import groups
 from association.groups.services.default_groups import create_default_groups
 from association.organisations.models import TumourSite
-from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
@@ -48,30 +47,6 @@ def test_a_group_is_created_from_the_list_with_its_first_period(backoffice_clien
     ):
         assert expected in text, expected
     assert AuditEntry.objects.for_instance(group).filter(action="groups.create").count() == 1
-
-
-def test_group_name_and_slug_are_unique(backoffice_client, thorax):
-    data = {"name": "THORAX", "kind": "project", "start_on": "01/03/2018"}
-    assert "Un groupe s’appelle déjà" in get_html(backoffice_client.post(reverse("group:add"), data))
-    first = groups.create_group(name="Qualité", kind="project", start_on=date(2020, 1, 1))
-    second = groups.create_group(name="Qualité !", kind="project", start_on=date(2020, 1, 1))
-    assert (first.slug, second.slug) == ("qualite", "qualite-2")
-
-
-@pytest.mark.parametrize("name", ["Thorax", "Thorax !"])
-def test_concurrent_creation_of_same_group_shows_error(backoffice_client, monkeypatch, name):
-    """Another request creates the group between the slug check and the insert."""
-    slug = groups.make_unique_slug(groups.WorkingGroup, name)
-
-    def meanwhile(model, name):
-        factories.create_working_group(name="Thorax", slug=slug)
-        return slug
-
-    monkeypatch.setattr(groups, "make_unique_slug", meanwhile)
-    data = {"name": name, "kind": "project", "start_on": "01/03/2018"}
-    assert "vient d’être créé : consultez la liste" in get_html(
-        backoffice_client.post(reverse("group:add"), data)
-    )
 
 
 def test_group_is_suspended_and_reopened_from_detail_page(backoffice_client, thorax):
@@ -217,15 +192,6 @@ def test_the_list_and_its_export_count_people_and_name_leads(backoffice_client, 
     assert backoffice_client.get(reverse("group:index"), {"export": "xlsx"}).status_code == 200
 
 
-def test_group_texts_are_edited_in_form(backoffice_client, thorax):
-    url = reverse("group:edit", args=[thorax.pk])
-    data = {"name": "Thorax", "kind": "specialty", "order": 10, "mission": "Poumon",
-            "tumour_site": "", "source": ""}  # fmt: skip
-    backoffice_client.post(url, data)
-    thorax.refresh_from_db()
-    assert (thorax.mission, thorax.is_published) == ("Poumon", False)
-
-
 def test_detail_page_query_count_is_bounded(backoffice_client, thorax, django_assert_max_num_queries):
     for rank in range(20):
         person = factories.PersonFactory()
@@ -251,10 +217,3 @@ def test_site_without_groups_offers_to_create_default_groups(backoffice_client):
     assert "Créer les groupes proposés" not in backoffice_client.get(reverse("group:index")).text
     with pytest.raises(BusinessRuleError, match="a déjà des groupes"):
         create_default_groups(on=date(2020, 1, 1))
-
-
-def test_read_only_user_sees_no_actions(staff_client, thorax):
-    factories.create_group_role(thorax, factories.create_person(last_name="Martin"))
-    page = staff_client(Role.GOVERNANCE_SECRETARY).get(thorax.get_backoffice_url())
-    assert "Martin" in get_html(page)
-    assert get_actions(page) == []

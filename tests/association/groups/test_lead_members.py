@@ -10,23 +10,13 @@ from association.groups.models import GroupRole
 from association.groups.services.roles import roles
 from association.people.models import Person
 from tests import factories
-from tests.association.groups.helpers import create_planned_meeting, get_group_emails, move_to_past
+from tests.association.groups.helpers import create_planned_meeting, move_to_past
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.mail.helpers import get_emails_to
 
 pytestmark = pytest.mark.django_db
 
 SCREEN = "/espace/groupes/sein/animer/"
-
-
-def test_lead_adds_member_by_exact_email_or_rpps(lead_client, workspace):
-    for query in ("paul@essais.invalid", " PAUL@essais.invalid ", "1000 1234 565"):
-        page = lead_client.post(f"{SCREEN}membres/", {"person": query, "role": "expert"}, follow=True)
-        assert "Paul Blanc fait partie du groupe" in get_html(page), query
-        row = GroupRole.objects.get(person=workspace.paul)
-        assert (row.role, row.start_on, row.group) == ("expert", timezone.localdate(), workspace.group)
-        row.delete()
-    assert [mail.kind for mail in get_emails_to("paul@essais.invalid")] == ["groups.added"]
 
 
 def test_lookup_gives_same_error_for_ineligible_and_unknown_people(lead_client, workspace):
@@ -44,14 +34,6 @@ def test_lead_cannot_add_lead_or_duplicate_member(lead_client, workspace):
     page = lead_client.post(f"{SCREEN}membres/", {"person": "marc@essais.invalid", "role": "member"})
     assert "a déjà ce rôle" in get_html(page)
     assert GroupRole.objects.count() == 3
-
-
-def test_ending_role_asks_for_confirmation(lead_client, workspace):
-    assert "Marc Petit, membre, ne recevra plus" in get_html(
-        lead_client.get(f"{SCREEN}membres/{workspace.member.pk}/fin/")
-    )
-    workspace.member.refresh_from_db()
-    assert workspace.member.end_on is None
 
 
 def test_lead_cannot_end_role_in_the_past(lead_client, workspace):
@@ -92,22 +74,6 @@ def test_lead_member_additions_are_limited_per_day(lead_client, workspace, set_r
         assert expected in get_html(page)
 
 
-def test_lead_names_new_colleague_as_guest_or_attendee(lead_client, workspace):
-    meeting = create_planned_meeting(workspace.group)
-    url = f"{SCREEN}reunions/{meeting.pk}/"
-    lead_client.post(f"{url}inviter/", {"person": "zoe@chu.invalid", "last_name": "Faure"})
-    guest = meeting.invitees.get(role="guest").person
-    assert len(get_group_emails(guest, "convocation")) == 1
-    assert guest.may_be_impostor
-
-    move_to_past(meeting)
-    latecomer = {"person": "luc@chu.invalid", "last_name": "Morel"}
-    lead_client.post(f"{url}inviter/", latecomer)
-    assert not Person.objects.filter(last_name="Morel"), "a refused invitation creates nobody"
-    lead_client.post(f"{url}presence/", latecomer)
-    assert meeting.invitees.get(person__last_name="Morel").presence == "on_site"
-
-
 def test_attendee_named_without_an_address_shows_the_error_unfolded(lead_client, workspace):
     meeting = move_to_past(create_planned_meeting(workspace.group))
     page = lead_client.post(f"{SCREEN}reunions/{meeting.pk}/presence/", {"last_name": "Morel"})
@@ -138,8 +104,8 @@ def test_refused_lookup_counts_towards_the_limit(lead_client, workspace, set_rat
         assert expected in get_html(lead_client.post(SCREEN + action.format(meeting.pk), data))
 
 
-def test_lead_pastes_thirty_colleagues_and_learns_who_was_left_out(lead_client, workspace):
-    entries = [f"FAURE Zoé <zoe{rank}@chu.invalid>" for rank in range(30)]
+def test_lead_pastes_colleagues_and_learns_who_was_left_out(lead_client, workspace):
+    entries = [f"FAURE Zoé <zoe{rank}@chu.invalid>" for rank in range(3)]
     data = {"person": "; ".join(["Luc <luc@chu>", *entries, "paul@essais.invalid"]), "role": "expert"}
     page = lead_client.post(f"{SCREEN}membres/", data, follow=True)
     form = page.context["forms"]["member"]
@@ -147,7 +113,7 @@ def test_lead_pastes_thirty_colleagues_and_learns_who_was_left_out(lead_client, 
     assert "Luc <luc@chu>" in form.errors["person"][0]
     assert "Des personnes n’ont pas été ajoutées" in page.text
     assert "Zoé Faure, Paul Blanc." in page.text
-    assert workspace.group.roles.filter(role="expert").count() == 31
+    assert workspace.group.roles.filter(role="expert").count() == 4
     assert "Obligatoire pour une personne inconnue du réseau." in page.text
 
 

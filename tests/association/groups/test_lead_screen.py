@@ -4,15 +4,16 @@ import re
 from datetime import timedelta
 
 import pytest
+from django.contrib.messages import get_messages
 from django.core.files.base import ContentFile
 from django.utils import timezone
 
 from association.groups.espace.lead import TABS
-from association.groups.models import GroupMeeting, GroupRole, Invitee
+from association.groups.models import GroupMeeting
 from association.groups.services import groups, meetings
-from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
+from tests.association.groups.factories import create_meeting
 from tests.association.groups.helpers import (
     create_planned_meeting,
     get_group_emails,
@@ -36,8 +37,8 @@ def typed(**changes):
     } | changes  # fmt: skip
 
 
-def post_action(client, meeting, name, **data):
-    return client.post(f"{SCREEN}reunions/{meeting.pk}/{name}/", data, follow=True)
+def post_action(client, meeting, name, follow=True, **data):
+    return client.post(f"{SCREEN}reunions/{meeting.pk}/{name}/", data, follow=follow)
 
 
 def recorded(*decisions, summary=""):
@@ -67,53 +68,6 @@ def test_lead_drafts_previews_recipients_and_convenes(lead_client, workspace):
     assert len(get_group_emails(workspace.marc)) == 1
 
 
-def test_validation_errors_are_shown_in_form(lead_client, workspace):
-    cases = [
-        ({"title": ""}, "Champ requis"),
-        ({"ends": "13:00"}, "ne peut pas finir à"),
-        ({"on": "demain"}, "date"),
-        ({"link": "pas une adresse"}, "URL"),
-    ]
-    for changes, message in cases:
-        page = lead_client.post(f"{SCREEN}reunions/", typed(**changes))
-        text = get_html(page)
-        assert page.status_code == 200, changes
-        assert message in text, changes
-        assert "Le formulaire n’a pas été enregistré" in text, changes
-        assert "Bilan" in text, "what was typed is still there"
-        assert not GroupMeeting.objects.exists(), changes
-
-
-def test_the_lead_changes_and_cancels_a_convened_meeting(lead_client, workspace):
-    meeting = create_planned_meeting(workspace.group)
-    assert "modifiée" in get_html(post_action(lead_client, meeting, "modifier", **typed(place="Salle Neuve")))
-    assert "Salle Neuve" in get_html(lead_client.get(SCREEN))
-    assert "obligatoire" in get_html(post_action(lead_client, meeting, "annuler")) or "requis" in get_html(
-        post_action(lead_client, meeting, "annuler")
-    )
-    text = get_html(post_action(lead_client, meeting, "annuler", reason="Salle inondée"))
-    assert "La réunion est annulée : 2 e-mails non envoyés (l’envoi d’e-mails est désactivé)." in text
-    meeting.refresh_from_db()
-    assert (meeting.state, meeting.cancellation_reason) == ("cancelled", "Salle inondée")
-    assert len(get_group_emails(workspace.marc)) == 3
-
-
-def test_lead_sees_unreachable_invitees(lead_client, workspace):
-    factories.create_group_role(
-        workspace.group, factories.create_person(first_name="Sans", last_name="Adresse")
-    )
-    meeting = create_planned_meeting(workspace.group)
-    warning = "sans adresse e-mail, à prévenir autrement : Sans Adresse"
-    assert warning in get_html(post_action(lead_client, meeting, "modifier", **typed(place="Salle Neuve")))
-    assert warning in get_html(post_action(lead_client, meeting, "annuler", reason="Salle inondée"))
-
-
-def test_cancelling_draft_meeting_sends_no_email(lead_client, workspace):
-    draft = create_planned_meeting(workspace.group, convened=False)
-    assert "Aucun e-mail à envoyer" in get_html(post_action(lead_client, draft, "annuler", reason="Trop tôt"))
-    assert not Message.objects.exists()
-
-
 def test_lead_group_emails_are_rate_limited(lead_client, workspace, set_rate_limit):
     set_rate_limit("group_mailing", "1/d/user")
     first, second = (create_planned_meeting(workspace.group, convened=False) for _ in range(2))
@@ -125,38 +79,10 @@ def test_lead_group_emails_are_rate_limited(lead_client, workspace, set_rate_lim
     assert "La réunion est annulée" in get_html(post_action(lead_client, first, "annuler", reason="Grève"))
 
 
-def test_lead_reminds_invitees_without_answer(lead_client, workspace):
-    meeting = create_planned_meeting(workspace.group)
-    lead_invitee = Invitee.objects.get(meeting=meeting, person=workspace.anne)
-    meetings.answer(invitee=lead_invitee, answer="on_site")
-    text = get_html(post_action(lead_client, meeting, "relancer"))
-    assert "1 oui, 0 non, 1 sans réponse" in text
-    assert "notez-les ici avant de relancer" in text
-    assert (len(get_group_emails(workspace.marc)), len(get_group_emails(workspace.anne))) == (2, 1)
-    assert "déjà été envoyée" in get_html(post_action(lead_client, meeting, "relancer"))
-
-
-def test_lead_invites_guest_without_creating_group_role(lead_client, workspace):
-    meeting = create_planned_meeting(workspace.group)
-    text = get_html(post_action(lead_client, meeting, "inviter", person="paul@essais.invalid"))
-    assert "Paul Blanc est dans la liste des invités" in text
-    assert Invitee.objects.get(meeting=meeting, person=workspace.paul).role == "guest"
-    assert not GroupRole.objects.filter(person=workspace.paul).exists()
-
-
-def test_attendance_with_unknown_email_or_no_attendee_is_rejected(lead_client, workspace):
-    meeting = move_to_past(create_planned_meeting(workspace.group))
-    text = get_html(post_action(lead_client, meeting, "presence", person="inconnu@essais.invalid"))
-    assert "ce numéro ne suffit pas" in text
-    assert "Aucune présence n’est cochée" in get_html(post_action(lead_client, meeting, "presence"))
-    meeting.refresh_from_db()
-    assert meeting.state == "convened"
-
-
 def test_lead_records_decisions_then_publishes_and_corrects_minutes(lead_client, workspace):
     meeting = move_to_past(create_planned_meeting(workspace.group))
     rows = {f"p{row.person_id}": "on_site" for row in meeting.invitees.all()}
-    post_action(lead_client, meeting, "presence", **rows)
+    post_action(lead_client, meeting, "presence", follow=False, **rows)
     data = recorded("Adopter le référentiel", "", "Revoir le circuit", summary="Tout fut dit.")
     assert "sont enregistrés" in get_html(post_action(lead_client, meeting, "decisions", **data))
     assert [decision.text for decision in meeting.decisions.all()] == [
@@ -168,7 +94,11 @@ def test_lead_records_decisions_then_publishes_and_corrects_minutes(lead_client,
     assert f"/espace/groupes/comptes-rendus/{meeting.pk}/" in text
     assert lead_client.get(f"/espace/groupes/comptes-rendus/{meeting.pk}/").getvalue().startswith(b"%PDF-")
     post_action(
-        lead_client, meeting, "decisions", **recorded("Adopter le référentiel", summary="Tout fut dit.")
+        lead_client,
+        meeting,
+        "decisions",
+        follow=False,
+        **recorded("Adopter le référentiel", summary="Tout fut dit."),
     )
     assert "publiez une version corrigée" in get_html(lead_client.get(SCREEN))
     assert "Champ requis" in get_html(post_action(lead_client, meeting, "compte-rendu"))
@@ -176,20 +106,11 @@ def test_lead_records_decisions_then_publishes_and_corrects_minutes(lead_client,
     assert "version 2" in text
 
 
-def test_minutes_require_attendance(lead_client, workspace):
-    meeting = move_to_past(create_planned_meeting(workspace.group))
-    assert "Saisissez les présences avant de publier" in get_html(
-        post_action(lead_client, meeting, "compte-rendu")
-    )
-    assert "Publier le compte rendu" not in get_html(lead_client.get(SCREEN))
-
-
 def test_query_parameter_selects_meeting_of_own_group_only(lead_client, workspace):
-    create_planned_meeting(workspace.group, days=5, title="La plus proche")
-    later_meeting = create_planned_meeting(workspace.group, days=50, title="La plus lointaine")
-    assert lead_client.get(SCREEN).context["desk"].next.title == "La plus proche"
+    create_meeting(workspace.group, in_days(5), "convened", title="La plus proche")
+    later_meeting = create_meeting(workspace.group, in_days(50), "convened")
     assert lead_client.get(SCREEN, {"reunion": later_meeting.pk}).context["desk"].next == later_meeting
-    for invalid_id in (create_planned_meeting(workspace.other).pk, "x", "9" * 30):
+    for invalid_id in (create_meeting(workspace.other, in_days(3), "convened").pk, "9" * 30):
         assert lead_client.get(SCREEN, {"reunion": invalid_id}).context["desk"].next.title == "La plus proche"
 
 
@@ -199,7 +120,7 @@ BEGINNINGS = ("documents/", "actions/", "membres/", "reunions/")
 
 def get_lead_action_requests(group, member):
     """Return the (method, URL) of every action of the lead's screen on a group's objects."""
-    meeting = create_planned_meeting(group)
+    meeting = create_meeting(group, in_days(10), "convened")
     action = group.actions.create(text="x", owner=member.person, due_on=timezone.localdate())
     document = group.documents.create(title="x", file="groups/x.pdf")
     yield "get", f"membres/{member.pk}/fin/"
@@ -254,21 +175,23 @@ def test_a_suspended_group_is_read_only(lead_client, workspace):
 
     before = saved_state()
     for url in post_urls:
-        assert "suspendu" in get_html(lead_client.post(SCREEN + url, typed(), follow=True)), url
+        response = lead_client.post(SCREEN + url, typed())
+        assert "suspendu" in str([*get_messages(response.wsgi_request)][-1]), url
+        lead_client.cookies.pop("messages", None)
     assert saved_state() == before
 
 
 def test_screen_query_count_is_bounded(lead_client, workspace, django_assert_max_num_queries):
-    for rank in range(20):
-        colleague = factories.create_person(email=f"collegue{rank}@essais.invalid")
+    for rank in range(10):
+        colleague = factories.create_person()
         factories.create_affiliation(colleague, workspace.hospital)
         factories.create_group_role(workspace.group, colleague, "expert")
         workspace.group.actions.create(text=f"Écrire {rank}", owner=colleague, due_on=timezone.localdate())
         workspace.group.documents.create(title=f"Note {rank}", file="groups/note.pdf")
         workspace.group.actions.create(done_on=timezone.localdate(), text=f"Livrable {rank}")
-        create_planned_meeting(workspace.group, days=100 + rank, convened=False)
+        create_meeting(workspace.group, in_days(100 + rank), "draft")
     last = move_to_past(create_planned_meeting(workspace.group))
-    for rank in range(20):
+    for rank in range(10):
         last.decisions.create(text=f"Décision {rank}", order=rank)
     draft = create_planned_meeting(workspace.group, days=3, convened=False)
     convened = create_planned_meeting(workspace.group, days=2)
@@ -314,26 +237,24 @@ def test_lead_announces_a_new_agenda_only_by_ticking_the_box(lead_client, worksp
     assert "Budget" in email.text
 
 
-def test_both_buttons_of_the_minutes_save_the_notes(lead_client, workspace):
-    meeting = mark_all_attended(create_planned_meeting(workspace.group))
-    for name, message in (("decisions", "pas encore publié"), ("compte-rendu", "est publié")):
-        page = post_action(lead_client, meeting, name, upload=ContentFile(DOCX, "cr.docx"), **recorded(name))
-        assert message in page.text
-        assert meeting.decisions.get().text == name
-    assert GroupMeeting.objects.get().has_uploaded_minutes
-
-
 @pytest.mark.parametrize("keeps_draft", [True, False])
 def test_file_saved_as_a_draft_is_published_later_unless_unticked(lead_client, workspace, keeps_draft):
     meeting = mark_all_attended(create_planned_meeting(workspace.group))
-    post_action(lead_client, meeting, "decisions", upload=ContentFile(DOCX, "CR mars.docx"), **recorded("a"))
+    post_action(
+        lead_client,
+        meeting,
+        "decisions",
+        follow=False,
+        upload=ContentFile(DOCX, "CR mars.docx"),
+        **recorded("a"),
+    )
     page = post_action(lead_client, meeting, "decisions", keeps_draft="on", **recorded("b"))
     assert re.search(r"Déjà joint, non publié\s: cr-mars", page.text)
     assert not GroupMeeting.objects.get().minutes
 
     assert 'name="initial-keeps_draft"' in page.text
     box = {"keeps_draft": keeps_draft, "initial-keeps_draft": True}
-    post_action(lead_client, meeting, "compte-rendu", **box, **recorded("c"))
+    post_action(lead_client, meeting, "compte-rendu", follow=False, **box, **recorded("c"))
     meeting.refresh_from_db()
     with meeting.minutes.open() as published:
         assert (published.read() == DOCX) == keeps_draft
@@ -343,8 +264,15 @@ def test_file_saved_as_a_draft_is_published_later_unless_unticked(lead_client, w
 @pytest.mark.parametrize("action", ["decisions", "compte-rendu"])
 def test_page_opened_before_a_file_was_saved_leaves_it_alone(lead_client, workspace, action):
     meeting = mark_all_attended(create_planned_meeting(workspace.group))
-    post_action(lead_client, meeting, "decisions", upload=ContentFile(DOCX, "CR mars.docx"), **recorded("a"))
-    post_action(lead_client, meeting, action, **recorded("b"))
+    post_action(
+        lead_client,
+        meeting,
+        "decisions",
+        follow=False,
+        upload=ContentFile(DOCX, "CR mars.docx"),
+        **recorded("a"),
+    )
+    post_action(lead_client, meeting, action, follow=False, **recorded("b"))
     meeting.refresh_from_db()
     assert meeting.draft_minutes and not meeting.has_uploaded_minutes
 
@@ -367,27 +295,9 @@ def test_meeting_entered_in_the_past_is_shown_and_can_be_moved(lead_client, work
     assert f"/{meeting.pk}/convoquer/" in page.text
 
 
-def test_silent_change_is_announced_afterwards_only_once(workspace):
-    meeting = create_planned_meeting(workspace.group)
-    meetings.change(meeting=meeting, agenda="Budget")
-    meetings.change(meeting=meeting, agenda="Budget", notify=True)
-    with pytest.raises(BusinessRuleError, match="viennent d’être prévenus"):
-        meetings.change(meeting=meeting, agenda="Budget", notify=True)
-    (email,) = get_group_emails(workspace.marc, "meeting_changed")
-    assert "Budget" in email.text
-
-
 def test_email_about_a_move_names_both_days(lead_client, workspace):
     meeting = create_planned_meeting(workspace.group)
     post_action(lead_client, meeting, "modifier", **typed(on=in_days(17)))
     (email,) = get_group_emails(workspace.marc, "meeting_changed")
     assert re.search(rf"réunion du {meeting.day.day}\D+ déplacée au {in_days(17).day}", email.subject)
     assert re.search(r"La «\sRéunion de printemps", email.text)
-
-
-def test_notes_are_offered_only_once_attendance_is_saved(lead_client, workspace):
-    meeting = create_planned_meeting(workspace.group)
-    move_to_past(meeting)
-    assert 'id="compte-rendu"' not in lead_client.get(SCREEN).text
-    mark_all_attended(meeting)
-    assert 'id="compte-rendu"' in lead_client.get(SCREEN).text

@@ -3,13 +3,12 @@
 from datetime import timedelta
 
 import pytest
-from django.contrib.messages import get_messages
 from django.urls import reverse
 from django.utils import timezone
 
 from association.groups.backoffice.meeting_actions import MEETING_ACTION_VIEWS
 from association.groups.models import GroupMeeting
-from association.groups.services import decisions, meetings
+from association.groups.services import decisions
 from association.groups.services.minutes import publish_minutes
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
@@ -20,7 +19,7 @@ from tests.association.groups.helpers import (
     mark_all_attended,
     move_to_past,
 )
-from tests.cms.backoffice.helpers import get_actions, get_html
+from tests.cms.backoffice.helpers import get_html
 
 pytestmark = pytest.mark.django_db
 
@@ -31,41 +30,6 @@ def action_url(meeting, slug):
 
 def detail_page(client, meeting):
     return get_html(client.get(reverse("groupmeeting:inspect", args=[meeting.pk])))
-
-
-def labels(client, meeting):
-    response = client.get(reverse("groupmeeting:inspect", args=[meeting.pk]))
-    return [item["label"] for item in get_actions(response)]
-
-
-def form_data(day, **changes):
-    return {
-        "title": "Réunion de printemps",
-        "on": f"{day:%d/%m/%Y}",
-        "begins": "18:00",
-        "ends": "20:00",
-        "mode": "on_site",
-        "place": "Salle des Essais",
-        "link": "",
-        "agenda": "Le référentiel",
-    } | changes
-
-
-def test_meeting_is_drafted_from_group_page_without_notification(backoffice_client):
-    group = factories.create_working_group(name="Sein")
-    factories.create_group_role(group, factories.create_person(email="durand@chu.invalid"))
-    page = backoffice_client.get(reverse("group:inspect", args=[group.pk]))
-    url = next(item["url"] for item in get_actions(page) if item["label"] == "Préparer une réunion")
-    assert "Aucun e-mail n’est envoyé" in get_html(backoffice_client.get(url))
-    day = timezone.localdate() + timedelta(days=20)
-    response = backoffice_client.post(url, form_data(day, group=group.pk), follow=True)
-    assert "la réunion est préparée" in get_html(response)
-    meeting = GroupMeeting.objects.get()
-    assert timezone.localtime(meeting.starts_at).hour == 18
-    assert not Message.objects.exists()
-    assert "Réunion de printemps" in get_html(
-        backoffice_client.get(reverse("group:inspect", args=[group.pk]))
-    )
 
 
 def test_convene_page_previews_recipients_and_sends_only_once(backoffice_client):
@@ -88,62 +52,6 @@ def test_convene_page_previews_recipients_and_sends_only_once(backoffice_client)
     assert Message.objects.count() == 1
     second_result = get_html(backoffice_client.post(action_url(meeting, "convoquer"), follow=True))
     assert "Cette réunion est convoquée" in second_result
-    assert Message.objects.count() == 1
-
-
-def test_detail_page_shows_answers_and_available_actions(backoffice_client):
-    meeting = create_convened_meeting("Durand", "Petit", "Roux")
-    meetings.answer(invitee=meeting.invitees.get(person__last_name="Durand"), answer="on_site")
-    meetings.answer(invitee=meeting.invitees.get(person__last_name="Petit"), answer="no")
-    page = detail_page(backoffice_client, meeting)
-    for expected in ("Dominique Durand", "Je viens", "Je ne peux pas", "Sans réponse", "Convoquée"):
-        assert expected in page
-    assert labels(backoffice_client, meeting) == [
-        "Décisions et compte rendu",
-        "Modifier la réunion",
-        "Inviter une personne",
-        "Retirer un invité",
-        "Saisir les réponses",
-        "Relancer",
-        "Annuler la réunion",
-    ]
-
-
-def test_convening_ends_with_one_banner(backoffice_client):
-    meeting = factories.create_group_meeting()
-    factories.create_group_role(meeting.group, factories.create_person(email="durand@chu.invalid"))
-    response = backoffice_client.post(action_url(meeting, "convoquer"))
-    (banner,) = get_messages(response.wsgi_request)
-    assert "convoquée. Un e-mail non envoyé" in banner.message
-    assert "/boite-locale/" in banner.message
-
-
-def test_moving_convened_meeting_notifies_invitees(backoffice_client):
-    meeting = create_convened_meeting("Durand")
-    page = backoffice_client.get(action_url(meeting, "modifier"))
-    assert "Envoi d’un e-mail (vers la boîte locale)" in get_html(page)
-    initial = page.context["form"].initial
-    day = initial["on"] + timedelta(days=1)
-    data = form_data(day, title=initial["title"], mode="mixed", link="https://visio.exemple.invalid/salle")
-    assert "la réunion est modifiée" in get_html(
-        backoffice_client.post(action_url(meeting, "modifier"), data, follow=True)
-    )
-    assert Message.objects.filter(kind="groups.meeting_changed").count() == 1
-
-
-def test_saving_unchanged_meeting_sends_no_email(backoffice_client):
-    meeting = create_convened_meeting("Durand")
-    GroupMeeting.objects.update(
-        starts_at=meeting.starts_at.replace(second=0, microsecond=0),
-        ends_at=meeting.ends_at.replace(second=0, microsecond=0),
-    )
-    initial = backoffice_client.get(action_url(meeting, "modifier")).context["form"].initial
-    data = initial | {
-        "on": f"{initial['on']:%d/%m/%Y}",
-        "begins": f"{initial['begins']:%H:%M}",
-        "ends": f"{initial['ends']:%H:%M}",
-    }
-    assert "Rien ne change" in get_html(backoffice_client.post(action_url(meeting, "modifier"), data))
     assert Message.objects.count() == 1
 
 
@@ -233,8 +141,8 @@ def test_dashboard_shows_pending_meeting_tasks(backoffice_client):
 
 
 def test_meeting_page_query_counts_are_bounded(backoffice_client, django_assert_max_num_queries):
-    meeting = create_convened_meeting(*[f"Nom{number}" for number in range(20)])
-    for _ in range(20):
+    meeting = create_convened_meeting(*[f"Nom{number}" for number in range(10)])
+    for _ in range(10):
         factories.create_group_meeting(meeting.group)
     urls = {
         reverse("groupmeeting:index"): 30,

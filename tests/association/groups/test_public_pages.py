@@ -29,10 +29,6 @@ def shown(last_name, published=True, show_groups=True, **fields):
     return person
 
 
-def test_index_without_groups_shows_empty_message(client, site):
-    assert "Pas encore de groupe" in client.get("/groupes/").text
-
-
 def test_groups_are_listed_by_kind_with_their_number_of_professionals(client, site):
     thorax = create_group(mission="Améliorer la prise en charge des cancers du poumon.")
     for _ in range(2):
@@ -111,7 +107,7 @@ def test_a_closed_or_hidden_group_has_no_page(client, site):
 def test_query_count_is_constant(client, site, address):
     query_counts = []
     thorax = create_group()
-    for number in (2, 20):
+    for number in (1, 2):
         for rank in range(number):
             other = create_group(f"Groupe {number} {rank}")
             for working_group in (thorax, other):

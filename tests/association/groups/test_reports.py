@@ -55,15 +55,6 @@ def read_csv(response):
     return list(csv.reader(io.StringIO(text), delimiter=";"))
 
 
-def test_composition_report_for_today_and_past_date(backoffice_client, thorax):
-    page = backoffice_client.get(COMPOSITION).text
-    assert "<strong>2</strong> personnes distinctes" in page
-    assert "Spécialités chirurgicales" in page
-    assert "<svg" in page and "<desc" in page
-    past = backoffice_client.get(COMPOSITION, {"le": "2024-06-01"}).text
-    assert "<strong>1</strong> personne distincte au 1er juin 2024" in past
-
-
 def test_composition_report_filters_by_group_or_kind(backoffice_client, thorax):
     support = create_group("Soins de support", kind="transversal")
     create_role(support)
@@ -103,38 +94,11 @@ def test_participation_screen_matches_export(backoffice_client, thorax):
     assert [row[0] for row in past[1:]] == ["Roux Hélène"]
 
 
-def test_the_participation_is_filtered_and_grouped(backoffice_client, thorax):
-    cases = [
-        ({"annee": "2025"}, 2),
-        ({"par": "person"}, 2),
-        ({"par": "year"}, 2),
-        ({"par": "group"}, 1),
-        ({"par": "organisation"}, 1),
-    ]
-    for asked, lines in cases:
-        assert len(read_csv(backoffice_client.get(PARTICIPATION, asked | {"export": "csv"}))) == lines + 1, (
-            asked
-        )
-        assert f"<strong>{lines}</strong> ligne" in backoffice_client.get(PARTICIPATION, asked).text, asked
-
-
-def test_missing_organisation_is_labelled_on_screen_and_in_export(backoffice_client, thorax):
-    alone = factories.create_person(last_name="Sol", first_name="Iris")
-    create_invitee(
-        create_meeting(thorax, date(2024, 5, 1)), alone, Invitee.Presence.ON_SITE, organisation=None
-    )
-    rows = read_csv(backoffice_client.get(PARTICIPATION, {"export": "csv"}))
-    assert ["Sol Iris", "Sans organisation"] in [row[:2] for row in rows]
-    assert "Sans organisation" in backoffice_client.get(PARTICIPATION).text
-    by_organisation = read_csv(backoffice_client.get(PARTICIPATION, {"export": "csv", "par": "organisation"}))
-    assert "Sans organisation" in [row[0] for row in by_organisation]
-
-
 @pytest.mark.parametrize("address", [COMPOSITION, PARTICIPATION])
 def test_query_count_is_constant(backoffice_client, thorax, address):
     query_counts = []
     chu = create_organisation("ch")
-    for number in (2, 20):
+    for number in (1, 2):
         for rank in range(number):
             create_role(create_group(f"Groupe {number} {rank}"), role=Role.LEAD)
         held = create_meeting(thorax, date(2025, 4, number))

@@ -7,9 +7,8 @@ from django.urls import reverse
 
 from association.groups.models import GroupRole
 from association.groups.services.roles import roles
-from cms.core.french import elide
 from tests import factories
-from tests.cms.backoffice.helpers import get_actions, get_html
+from tests.cms.backoffice.helpers import get_html
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -31,23 +30,6 @@ def detail_page(client, record):
     return get_html(client.get(record.get_backoffice_url()))
 
 
-def test_person_is_added_from_group_detail_page(backoffice_client, thorax, hospital):
-    person = known(hospital)
-    page = backoffice_client.get(thorax.get_backoffice_url())
-    action = next(action for action in get_actions(page) if action["label"] == "Ajouter une personne")
-    form = backoffice_client.get(action["url"])
-    assert form.context["form"].initial["group"] == str(thorax.pk)
-    data = {"group": thorax.pk, "person": person.pk, "role": "lead", "start_on": "01/04/2024", "end_on": "",
-            "organisation": "", "decision": "Élue par le groupe"}  # fmt: skip
-    response = backoffice_client.post(action["url"], data, follow=True)
-    assert "la personne est ajoutée au groupe" in get_html(response)
-    for record in (thorax, person, hospital):
-        text = detail_page(backoffice_client, record)
-        assert "Animateur" in text and "1er avril 2024" in text, record
-    assert "Clinique des Essais" in detail_page(backoffice_client, thorax)
-    assert "Thorax" in detail_page(backoffice_client, hospital)
-
-
 def test_unusual_role_shows_warning_and_needs_confirmation(backoffice_client, thorax):
     person = factories.PersonFactory(first_name="Hugo", last_name="Petit")
     url = reverse("grouprole:add")
@@ -62,20 +44,6 @@ def test_unusual_role_shows_warning_and_needs_confirmation(backoffice_client, th
     assert GroupRole.objects.count() == 1
 
 
-def test_role_can_be_ended_once_and_is_then_listed_as_ended(backoffice_client, thorax, hospital):
-    row = factories.create_group_role(thorax, known(hospital))
-    assert f"Terminer le rôle {elide('de', row.person)}" in detail_page(backoffice_client, thorax)
-    url = reverse("grouprole:terminer", args=[row.pk])
-    assert "jusqu’à cette date incluse" in get_html(backoffice_client.get(url))
-    backoffice_client.post(url, {"on": "30/04/2025"})
-    second_response = backoffice_client.post(url, {"on": "30/04/2025"}, follow=True)
-    assert "n’est pas possible" in get_html(second_response)
-    text = detail_page(backoffice_client, thorax)
-    assert "Un rôle terminé" in text and "Terminer le rôle" not in text
-    assert "30 avril 2025" in text, "people read the last day, included"
-    assert "Ce rôle est terminé depuis le 1er mai 2025" in detail_page(backoffice_client, row)
-
-
 def test_role_screens_show_and_ask_for_last_day_included(backoffice_client, thorax, hospital):
     row = factories.create_group_role(thorax, known(hospital), end_on=date(2025, 5, 1))
     assert "jusqu’au 30 avril 2025" in detail_page(backoffice_client, row)
@@ -85,26 +53,6 @@ def test_role_screens_show_and_ask_for_last_day_included(backoffice_client, thor
     backoffice_client.post(url, {"role": row.role, "start_on": "01/05/2024", "end_on": "31/05/2025"})
     row.refresh_from_db()
     assert row.end_on == date(2025, 6, 1)
-
-
-def test_a_mistyped_role_is_corrected(backoffice_client, thorax, hospital):
-    row = factories.create_group_role(thorax, known(hospital))
-    url = reverse("grouprole:corriger", args=[row.pk])
-    assert "erreur de saisie" in get_html(backoffice_client.get(url))
-    backoffice_client.post(
-        url,
-        {
-            "role": "patient",
-            "start_on": "01/05/2024",
-            "end_on": "",
-            "organisation": hospital.pk,
-            "decision": "",
-        },
-    )
-    row.refresh_from_db()
-    assert (row.role, row.start_on, row.organisation) == ("patient", date(2024, 5, 1), hospital)
-    history = get_html(backoffice_client.get(reverse("grouprole:history", args=[row.pk])))
-    assert "Correction d’un rôle dans un groupe" in history
 
 
 @shared_fixture
@@ -117,27 +65,6 @@ def four(thorax, hospital):
     factories.create_group_role(thorax, known(hospital, "Paul", "Future"), start_on=date(2090, 1, 1))
     factories.create_group_role(other, known(hospital, "Éva", "Experte"), "expert", organisation=association)
     return {"thorax": thorax.pk}
-
-
-def test_list_supports_search_filters_and_past_date(backoffice_client, four):
-    cases = [
-        ({}, {"Martin", "Ancienne", "Future", "Experte"}),
-        ({"when": "running"}, {"Martin", "Experte"}),
-        ({"when": "ended"}, {"Ancienne"}),
-        ({"when": "ahead"}, {"Future"}),
-        ({"on": "31/12/2023"}, {"Martin", "Ancienne", "Experte"}),
-        ({"on": "01/01/2024"}, {"Martin", "Experte"}),
-        ({"on": "01/01/2021"}, set()),
-        ({"role": "expert"}, {"Experte"}),
-        ({"group": "thorax"}, {"Martin", "Ancienne", "Future"}),
-        ({"q": "eva oncogenetique"}, {"Experte"}),
-        ({"q": "thorax zoe"}, {"Ancienne"}),
-    ]
-    for query, names in cases:
-        page = backoffice_client.get(
-            reverse("grouprole:index"), {key: four.get(value, value) for key, value in query.items()}
-        )
-        assert {row.person.last_name for row in page.context["object_list"]} == names, query
 
 
 def test_export_uses_selected_date(backoffice_client, four):

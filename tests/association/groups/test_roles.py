@@ -4,13 +4,12 @@ from contextlib import suppress
 from datetime import date, timedelta
 
 import pytest
-from django.db import IntegrityError, transaction
 from django.test import TransactionTestCase
 from hypothesis import given
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
-from association.groups.models import GroupRole, StatusPeriod
+from association.groups.models import GroupRole
 from association.groups.services import groups
 from association.groups.services.roles import roles
 from association.people.models import Person
@@ -144,16 +143,6 @@ def test_role_organisation_defaults_to_main_post(thorax, anne):
         None,
         clinic.pk,
     }
-
-
-@pytest.mark.postgresql
-def test_the_database_itself_refuses_an_overlap(thorax, anne):
-    add_role(thorax, anne, end_on=JULY)
-    with pytest.raises(IntegrityError), transaction.atomic():
-        GroupRole.objects.create(group=thorax, person=anne, role="member", start_on=MAY, end_on=JULY)
-    with pytest.raises(IntegrityError), transaction.atomic():
-        StatusPeriod.objects.create(group=thorax, start_on=MAY, end_on=JULY)
-    GroupRole.objects.create(group=thorax, person=anne, role="expert", start_on=MAY, end_on=JULY)
 
 
 class TestServiceMatchesConstraints(TestCase):

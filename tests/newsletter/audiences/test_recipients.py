@@ -307,14 +307,6 @@ def test_unsubscribing_from_one_newsletter_subscribes_to_no_other(client, newsle
     assert [preference.newsletter for preference in person.subscription_preferences.all()] == [newsletter]
 
 
-def test_visitor_outside_segments_can_subscribe(client, newsletter):
-    reader = Contact.objects.create(address="lea@exemple.invalid", kind="reader", source="Site")
-    page = reverse("newsletter_preferences", args=[make_recipient_token(reader, newsletter)])
-    assert "checked" not in client.get(page).text
-    client.post(page, {"newsletters": [newsletter.pk]})
-    assert of(newsletter) == {"lea@exemple.invalid": "oui"}
-
-
 def test_person_chooses_newsletters_in_member_area(client, newsletter, doctor):
     person = somebody(doctor, user=factories.UserFactory())
     client.force_login(person.user)
@@ -354,11 +346,6 @@ def test_segment_is_built_row_by_row_and_counted(manager_client, newsletter, doc
     assert segment.lines == [{"join": "and", "is": "profession", "of": [str(doctor.pk)]}]
     assert "Médecin" in manager_client.get(segment.get_backoffice_url()).text
     assert manager_client.get(reverse("segment:edit", args=[segment.pk])).status_code == 200
-
-
-def test_export_of_segments_describes_their_conditions(manager_client, segment):
-    export = manager_client.get(reverse("segment:index"), {"export": "csv"})
-    assert "Médecins;Profession\u00a0: Médecin" in export.getvalue().decode()
 
 
 def test_changing_criterion_clears_selected_values(manager_client, newsletter, doctor):

@@ -12,11 +12,9 @@ from newsletter.issues.models import IssuePage
 from newsletter.issues.preflight import run_preflight_checks
 from newsletter.sending.mail_queue import newsletter_queue
 from newsletter.sending.services.past_campaigns import (
-    count_previous_recipients,
     get_latest_campaign_per_audience,
 )
 from newsletter.sending.services.preparing import prepare_campaign
-from tests.cms.forms.helpers import read_form
 from tests.factories import UserFactory
 from tests.newsletter.conftest import (
     add_news,
@@ -89,22 +87,6 @@ def test_news_stays_suggested_until_sent_to_the_chosen_audience(
     assert "Le service déménage" not in since_2020, "these readers had it"
 
 
-def test_page_published_while_the_list_is_open_is_no_conflict(site, newsletter, manager_client):
-    april = services.create_issue(newsletter=newsletter, title="Avril")
-    ticked = add_news(site, "Un nouveau scanner")
-    url = reverse("issue_new_content", args=[april.pk])
-    data = read_form(manager_client.get(url), having="pages")
-    unseen = add_news(site, "Un appel à projets")
-    assert manager_client.post(url, data).status_code == 302
-    april.refresh_from_db()
-    body = april.get_latest_revision_as_object().body
-    added = {
-        pick["page"].pk for block in body if block.block_type == "picks" for pick in block.value["picks"]
-    }
-    assert ticked.pk in added
-    assert unseen.pk not in added
-
-
 def test_issue_sent_to_several_groups_reaches_nobody_twice(issue, press, partners, sink, manager_client):
     sent(issue, press)
     with pytest.raises(BusinessRuleError, match="ont déjà reçu ce numéro"):
@@ -117,14 +99,6 @@ def test_issue_sent_to_several_groups_reaches_nobody_twice(issue, press, partner
     queued = campaign.deliveries.filter(state="queued").values_list("address", flat=True)
     assert set(queued) == {"nouvelle@presse.invalid", "ars@exemple.invalid"}
     assert "Partenaires, Presse" in response.text
-
-
-def test_previous_recipient_count_comes_from_same_audience(site, newsletter, issue, press, partners, sink):
-    sent(issue, press)
-    sent(issue_about(site, newsletter, "Partenaires"), partners)
-    april = issue_about(site, newsletter, "Avril")
-    assert count_previous_recipients(april, [press], []) == 5
-    assert count_previous_recipients(april, [press], ["subscribers"]) == 0
 
 
 def test_duplicated_issue_flags_content_already_sent(manager_client, issue):

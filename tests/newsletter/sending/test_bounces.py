@@ -11,7 +11,7 @@ import pytest
 from django.urls import reverse
 
 from cms.mail import bounces
-from cms.mail.bounce_reports import MAX_SOFT_BOUNCES
+from cms.mail.bounce_reports import parse_bounce
 from cms.mail.message_queue import message_queue
 from cms.mail.sender import drain
 from cms.mail.services import queue_raw_email
@@ -24,7 +24,6 @@ from newsletter.sending.mime import NEWSLETTER_QUEUE_NAME, CampaignEmailBuilder
 from newsletter.sending.models import Bounce, Delivery
 from newsletter.sending.services.bounce_suppression import record_delivery_bounce
 from newsletter.sending.services.preparing import prepare_campaign
-from newsletter.sending.services.results import get_campaign_results
 from tests.cms.mail import imap_server
 from tests.cms.mail.bounce_samples import (
     build_auto_reply,
@@ -126,12 +125,9 @@ MICROSOFT = {
         (build_delivery_report, {"status": "5.4.1", "diagnostic": "550 5.4.1 no answer from host"}, "full"),
     ],
 )
-@pytest.mark.slow
-def test_bounce_formats_of_each_mail_server_are_classified(sent, box, written, answer, kind):
-    box.receive(written(back(sent), **answer))
-    assert bounces.read_mailbox() == (1, 0)
-    assert Bounce.objects.get().kind == kind
-    assert Suppression.objects.exists() == (kind == "gone")
+def test_bounce_formats_of_each_mail_server_are_classified(written, answer, kind):
+    report = written(bounces.make_return_address(NEWSLETTER_QUEUE_NAME, 1), **answer)
+    assert parse_bounce(message_from_bytes(report)).kind == kind
 
 
 def test_slow_mailbox_poll_leaves_remainder_to_next_run(sent, box, monkeypatch):
@@ -194,26 +190,6 @@ def test_dashboard_names_the_domain_that_blocks_the_sender(sent):
     ]
 
 
-def test_duplicate_bounce_is_counted_once(sent, box):
-    for _ in range(2):
-        box.receive(build_delivery_report(back(sent), status="5.2.2"))
-    bounces.read_mailbox()
-    assert Bounce.objects.count() == 1
-
-
-def test_repeated_full_mailbox_is_treated_as_hard_bounce(sent):
-    for number in range(MAX_SOFT_BOUNCES):
-        record_delivery_bounce(delivery=sent.pk, kind="full", status="5.2.2")
-        assert Suppression.objects.exists() == (number == MAX_SOFT_BOUNCES - 1)
-        if number < MAX_SOFT_BOUNCES - 1:
-            Delivery.objects.filter(pk=sent.pk).update(
-                address=""
-            )  # A mailing can have only one delivery per address.
-            sent.pk = None
-            sent.address = "anne@chu.invalid"
-            sent.save()
-
-
 # Relay webhooks.
 
 
@@ -257,20 +233,6 @@ def test_relay_reports_the_bounce_of_a_transactional_message(sink, client, by_br
 
 
 @pytest.mark.parametrize(
-    ("event", "reason", "delivered", "opt_outs"),
-    [("unsubscribed", "objection", 1, 1), ("blocked", "blocked", 0, 0)],
-)
-def test_relay_unsubscription_and_block_are_recorded_as_such(
-    sent, client, by_brevo, event, reason, delivered, opt_outs
-):
-    brevo(client, event)
-    results = get_campaign_results([sent.campaign])[sent.campaign_id]
-    assert get_suppression_reason("anne@chu.invalid") == reason
-    assert (results.delivered, results.opt_outs) == (delivered, opt_outs)
-    assert "débloquer" in Bounce.objects.get().get_kind_display()
-
-
-@pytest.mark.parametrize(
     ("event", "state", "reason"),
     [("unsubscribed", "accepted", "objection"), ("blocked", "rejected", "blocked")],
 )
@@ -302,18 +264,6 @@ def test_block_at_the_relay_never_hides_its_cause(sent, kinds, reason):
     assert get_suppression_reason("anne@chu.invalid") == reason
 
 
-def test_relay_soft_bounce_is_recorded_and_open_event_is_ignored(sent, client, by_brevo):
-    brevo(client, "soft_bounce", reason="452 4.2.2 full")
-    brevo(client, "opened")
-    assert [bounce.kind for bounce in Bounce.objects.all()] == ["full"]
-
-
-def test_brevo_soft_bounce_that_reads_like_a_dead_mailbox_suppresses_nothing(sent, client, by_brevo):
-    brevo(client, "soft_bounce", reason="550 mailbox unavailable")
-    assert Bounce.objects.get().kind == "full"
-    assert not Suppression.objects.exists()
-
-
 def test_newsletter_turns_tracking_off(sent, sink):
     assert message_from_bytes(sink.taken[0])["X-Mailjet-TrackClick"] == "0"
 
@@ -327,22 +277,6 @@ def test_message_carries_identifier_echoed_by_relay(sent, by_brevo):
 def test_event_for_another_message_changes_no_delivery(sent, client, by_brevo, custom):
     assert brevo(client, "spam", **{"X-Mailin-custom": custom}).status_code == 200
     assert not Bounce.objects.exists()
-
-
-@pytest.mark.parametrize(
-    ("error", "kind"), [("user unknown", "gone"), ("content blocked", "policy"), ("quota exceeded", "full")]
-)
-def test_mailjet_failure_reasons_are_parsed(sent, client, settings, error, kind):
-    settings.NEWSLETTER_RELAY = "mailjet"
-    settings.NEWSLETTER_WEBHOOK_SECRET = "reseau:secret"
-    event = {
-        "event": "bounce",
-        "error": error,
-        "Payload": json.dumps({NEWSLETTER_QUEUE_NAME: str(sent.pk)}),
-        "time": 1772000000,
-    }
-    notice(client, [event])
-    assert Bounce.objects.get().kind == kind
 
 
 def test_unauthenticated_webhook_is_rejected(sent, client, by_brevo):

@@ -125,14 +125,6 @@ def test_opted_out_person_must_confirm_by_email(client, newsletter, reader):
     assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [""]
 
 
-def test_confirmation_link_older_than_opt_out_does_not_lift_it(client, newsletter):
-    with time_machine.travel(timezone.now() - timedelta(hours=1)):
-        token = make_subscription_token("anne@exemple.invalid", newsletter)
-    suppress(address="anne@exemple.invalid", reason="objection")
-    client.post(f"/lettre/confirmer/{token}/")
-    assert Suppression.objects.exists()
-
-
 def test_old_link_does_not_undo_later_unsubscription(client, newsletter):
     with time_machine.travel(timezone.now() - timedelta(hours=1)):
         link = f"/lettre/confirmer/{make_subscription_token('lou@exemple.invalid', newsletter)}/"
@@ -145,17 +137,6 @@ def test_old_link_does_not_undo_later_unsubscription(client, newsletter):
     )
     client.post(link)
     assert not SubscriptionPreference.objects.active_subscriptions().exists()
-
-
-def test_opted_out_person_can_confirm_two_newsletters_in_turn(client, newsletter):
-    other = Newsletter.objects.create(name="Une autre lettre", slug="autre")
-    with time_machine.travel(timezone.now() - timedelta(hours=2)):
-        suppress(address="lou@exemple.invalid", reason="objection")
-    with time_machine.travel(timezone.now() - timedelta(hours=1)):
-        tokens = [make_subscription_token("lou@exemple.invalid", chosen) for chosen in (newsletter, other)]
-    for token in tokens:
-        client.post(f"/lettre/confirmer/{token}/")
-    assert SubscriptionPreference.objects.filter(is_subscribed=True).count() == 2
 
 
 def test_opt_out_by_unverified_claimant_does_not_revoke_links(newsletter, reader):

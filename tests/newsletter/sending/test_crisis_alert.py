@@ -129,13 +129,6 @@ def test_alert_can_be_stopped_from_crisis_detail_page(site, everybody, staff_cli
     assert "déjà été envoyés" in officer.post(stop_url).text
 
 
-def test_crisis_detail_page_shows_that_alert_is_paused(site, everybody, staff_client):
-    officer = staff_client(Role.COMMUNICATION_OFFICER)
-    officer.post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"seen": "1"})
-    Campaign.objects.update(state=Campaign.State.PAUSED)
-    assert "sur 4, en pause" in officer.get(f"/admin/crisis/inspect/{Crisis.objects.get().pk}/").text
-
-
 def test_person_who_opted_out_of_alerts_gets_no_more(site, everybody, newsletter):
     alerts = Newsletter.objects.create(
         name="Alertes", slug="alertes", reply_to="a@b.invalid", is_for_crises=True

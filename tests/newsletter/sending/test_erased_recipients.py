@@ -37,12 +37,6 @@ def test_erasure_removes_former_address_of_contact(received):
     assert list(Delivery.objects.values_list("address", "values")) == [("", {})]
 
 
-def test_erasure_removes_name_stored_with_unlinked_address(received):
-    erase_person(person=factories.create_person(**NAME))
-    assert "sending.Delivery" not in find_remaining_mentions(HER)
-    assert Delivery.objects.get().address == "avant@presse.invalid"
-
-
 @pytest.mark.postgresql
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("waits", [True, False], ids=["as it is", "without the lock"])

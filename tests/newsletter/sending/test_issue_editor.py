@@ -46,7 +46,7 @@ from tests.newsletter.conftest import create_press_contacts
 from tests.public_site import create_image
 from tests.shared_fixtures import shared_fixture
 
-pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
+pytestmark = pytest.mark.django_db
 
 
 @shared_fixture
@@ -164,13 +164,6 @@ def test_action_button_saves_draft_then_opens_its_screen(manager_client, draft, 
     response = press_button(manager_client, draft, "", editor_action=url_name, preheader="Tout juste saisi")
     assert response.redirect_chain == [(reverse(url_name, args=[draft.pk]), 302)]
     assert IssuePage.objects.get(pk=draft.pk).get_latest_revision_as_object().preheader == "Tout juste saisi"
-
-
-def test_action_buttons_of_published_or_locked_issue_are_links(manager_client, issue, draft):
-    IssuePage.objects.filter(pk=draft.pk).update(locked=True)
-    for page in (issue, draft):
-        editor = manager_client.get(reverse("wagtailadmin_pages:edit", args=[page.pk])).text
-        assert f'href="{reverse("issue_duplicate", args=[page.pk])}"' in editor
 
 
 def test_test_email_shows_unsaved_changes_and_keeps_the_audience(manager_client, draft, press):

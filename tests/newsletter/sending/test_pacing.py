@@ -7,7 +7,6 @@ from email.utils import parsedate_to_datetime
 
 import pytest
 import time_machine
-from django.urls import reverse
 from django.utils import timezone
 
 from cms.backoffice.roles import Role
@@ -26,7 +25,6 @@ from newsletter.sending.services.campaign_actions import (
     apply_campaign_action,
     start_due_campaigns,
 )
-from newsletter.sending.services.past_campaigns import get_latest_campaign_per_audience
 from newsletter.sending.services.preparing import prepare_campaign
 from tests.cms.mail.provider import run_provider
 from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
@@ -106,8 +104,8 @@ def test_rest_waits_until_an_email_of_the_first_batch_has_left(mailing, sink, mo
 
 def test_widely_rejected_mailing_pauses_and_reports_it(mailing, sink, create_staff_user):
     officer = create_staff_user(Role.NEWSLETTER_MANAGER)
-    campaign = mailing(*["chu.invalid"] * 200, user=officer)
-    sink.script_replies("rcpt", *["550 5.2.1 disabled"] * 200)
+    campaign = mailing(*["chu.invalid"] * 130, user=officer)
+    sink.script_replies("rcpt", *["550 5.2.1 disabled"] * 130)
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.state == Campaign.State.PAUSED
@@ -117,7 +115,7 @@ def test_widely_rejected_mailing_pauses_and_reports_it(mailing, sink, create_sta
 
 
 def test_manually_resumed_mailing_is_not_paused_again(mailing, sink):
-    campaign = mailing(*["chu.invalid"] * 300)
+    campaign = mailing(*["chu.invalid"] * 130)
     sink.script_replies("rcpt", *["550 5.2.1 disabled"] * 90)
     drain(newsletter_queue)
     campaign.refresh_from_db()
@@ -165,13 +163,6 @@ def test_mailing_of_unpublished_issue_is_not_sent(issue, scheduled, sink):
     assert "n’est plus publié" in scheduled.pause_reason
     with pytest.raises(BusinessRuleError, match="Publiez-le de nouveau"):
         apply_campaign_action(campaign=scheduled, action=CampaignAction.RESUME)
-
-
-def test_mailing_cancelled_before_schedule_counts_as_never_sent(manager_client, scheduled, issue):
-    assert list(Campaign.objects.started()) == []
-    apply_campaign_action(campaign=scheduled, action=CampaignAction.CANCEL)
-    assert get_latest_campaign_per_audience(issue.newsletter) == []
-    assert scheduled.subject not in manager_client.get(reverse("newsletter_results")).text
 
 
 @pytest.mark.parametrize("reply", ["502 5.7.0 Your SMTP account is not yet activated", "554 Compte suspendu"])

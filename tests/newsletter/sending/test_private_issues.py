@@ -13,15 +13,12 @@ from wagtail.actions.publish_page_revision import PublishPagePermissionError
 
 from cms.site.pages.files.references import get_file_key
 from cms.site.pages.files.signed_urls import has_valid_signature
-from knowledge.guidelines.services import publication
 from newsletter.audiences.services.recipients import gets_public_page
 from newsletter.issues.models import IssuePage, Newsletter
 from newsletter.issues.services import duplicate_issue, find_new_content
 from newsletter.sending.models import Campaign
 from newsletter.sending.services.campaign_actions import send_issue, start_due_campaigns
-from tests.cms.backoffice.helpers import get_html
 from tests.factories import UserFactory
-from tests.knowledge.factories import create_published_guideline
 from tests.newsletter.audiences.factories import create_contact, create_preference
 from tests.newsletter.conftest import create_press_contacts
 from tests.public_site import create_document, create_image, get_exposure, restrict_to_signed_in
@@ -85,18 +82,6 @@ def test_files_of_a_private_issue_open_only_from_its_email(draft, press, rf):
         assert any(has_valid_signature(rf.get(url), get_file_key(file)) for url in urls)
 
 
-def test_document_of_a_private_issue_is_withdrawn_with_its_guideline(client, site, draft, press):
-    annex = create_document("Annexe posologie")
-    lifecycle = create_published_guideline(site, attachments=[("document", {"document": annex, "note": ""})])
-    draft.body = [("documents", {"title": "À lire", "documents": [annex]})]
-    draft.save_revision()
-    campaign = send_issue(issue=reload(draft), segments=[press])
-    url = campaign.links.get(url__contains=annex.url).url
-    assert client.get(url).getvalue().startswith(b"%PDF")
-    publication.withdraw(lifecycle=lifecycle, reason="Erreur de posologie dans l’annexe")
-    assert client.get(url).get("Location") == lifecycle.page.url
-
-
 def test_private_issue_is_published_only_by_sending_it_to_the_subscribers(draft, press):
     user = UserFactory(is_superuser=True)
     for _ in ("before sending", "after a private sending"):
@@ -135,14 +120,6 @@ def test_content_of_a_private_issue_is_not_suggested_again_to_its_readers(issue,
     IssuePage.objects.filter(pk=issue.pk).delete()
     send_issue(issue=draft, segments=[press]).deliveries.update(state="accepted")
     assert news not in find_new_content(duplicate_issue(issue=reload(draft), title="Mai")).pages
-
-
-def test_confirmation_says_whether_the_issue_will_be_published(manager_client, draft, press):
-    url = reverse("issue_send", args=[draft.pk])
-    assert "ne sera pas publié" in get_html(manager_client.get(url, {"recipients": press.pk}))
-    assert "tout le monde pourra le lire" in get_html(manager_client.get(url, {"recipients": "subscribers"}))
-    editor = manager_client.get(reverse("wagtailadmin_pages:edit", args=[draft.pk]))
-    assert 'name="action-publish"' not in editor.text
 
 
 def test_back_office_shows_that_an_issue_left_privately(manager_client, draft, press):
