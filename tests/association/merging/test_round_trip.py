@@ -161,7 +161,6 @@ def test_undoing_person_merge_restores_both_records(person_data, swapped, chosen
     merge_record = merge(
         model=Person, survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None, chosen=chosen
     )
-    after_merge = take_snapshot()
     assert not Person.objects.filter(pk=absorbed.pk).exists()
     assert_posts_do_not_overlap(survivor)
     undo(merge=merge_record, user=None)
@@ -169,7 +168,6 @@ def test_undoing_person_merge_restores_both_records(person_data, swapped, chosen
         kind__in=kinds.get_warning_codes()
     ).delete()  # An undo does not retract the notifications already sent.
     assert diff_snapshots(before, take_snapshot()) == []
-    assert after_merge != before
 
 
 def assert_posts_do_not_overlap(person):

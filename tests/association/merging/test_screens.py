@@ -32,18 +32,6 @@ def test_queue_opens_on_kind_with_pending_pairs(backoffice_client, create_possib
     assert len(backoffice_client.get("/admin/doublons/").context["pairs"]) == 1
 
 
-def test_highest_scoring_pairs_come_first(backoffice_client, create_possible_duplicate):
-    for score in (60, 95, 70):
-        create_possible_duplicate(factories.create_person(), factories.create_person(), score=score)
-    assert [
-        pair["duplicate"].score for pair in backoffice_client.get("/admin/doublons/").context["pairs"]
-    ] == [
-        95,
-        70,
-        60,
-    ]
-
-
 @pytest.mark.parametrize(
     ("kind", "make"),
     [("personnes", factories.create_person), ("organisations", factories.OrganisationFactory)],

@@ -253,6 +253,7 @@ def test_scan_query_count_is_constant(django_assert_max_num_queries, number):
         scan("organisations.Organisation")
 
 
+@pytest.mark.postgresql
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("crossed", [False, True], ids=["same way", "each the other way"])
 def test_concurrent_merges_apply_once(crossed):

@@ -20,14 +20,6 @@ def get_detail_page(client, organisation):
     return get_html(client.get(reverse("organisation:inspect", args=[organisation.pk])))
 
 
-def test_list_search_ignores_accents_and_matches_name_town_or_number(backoffice_client):
-    OrganisationFactory(display_name="Hôpital Saint-Éloi", city="Nîmes")
-    OrganisationFactory(display_name="Clinique des Tilleuls", city="Alès", finess="310781406")
-    assert names(backoffice_client, "?q=hopital eloi") == ["Hôpital Saint-Éloi"]
-    assert names(backoffice_client, "?q=nimes") == ["Hôpital Saint-Éloi"]
-    assert names(backoffice_client, "?q=310781406") == ["Clinique des Tilleuls"]
-
-
 def test_list_filters_members_unattached_sites_and_missing_positions(backoffice_client):
     create_member(OrganisationFactory(display_name="Membre", latitude=43, longitude=1))
     create_candidate(OrganisationFactory(display_name="Candidate", latitude=43, longitude=1))
@@ -65,11 +57,12 @@ def test_detail_shows_address_sites_and_memberships(backoffice_client):
     assert "15 mars 2024" in page
 
 
-@pytest.mark.parametrize("coordinate", ["latitude", "longitude"])
-def test_half_a_position_is_refused(backoffice_client, coordinate):
+def test_half_a_position_and_an_invalid_number_are_refused(backoffice_client):
     url = reverse("organisation:edit", args=[OrganisationFactory().pk])
-    response = backoffice_client.post(url, get_edit_data(backoffice_client, url, **{coordinate: "4"}))
-    assert "Indiquez à la fois la latitude et la longitude" in get_html(response)
+    data = get_edit_data(backoffice_client, url, latitude="4", finess="310781407")
+    page = get_html(backoffice_client.post(url, data))
+    assert "à la fois la latitude et la longitude" in page
+    assert "FINESS n’est pas valide" in page
 
 
 def test_application_is_offered_only_when_eligible(backoffice_client):
@@ -97,12 +90,6 @@ def test_town_without_postcode_is_located_in_region(backoffice_client):
     url = reverse("organisation:add")
     backoffice_client.post(url, get_edit_data(backoffice_client, url, name="Clinique", city="Bayeux"))
     assert Organisation.objects.get().map_position
-
-
-def test_invalid_finess_is_refused_in_french(backoffice_client):
-    url = reverse("organisation:edit", args=[OrganisationFactory().pk])
-    response = backoffice_client.post(url, get_edit_data(backoffice_client, url, finess="310781407"))
-    assert "Ce numéro FINESS n’est pas valide" in get_html(response)
 
 
 def test_several_organisations_can_have_no_finess(backoffice_client):

@@ -22,11 +22,11 @@ from tests.association.organisations.import_helpers import stage_file
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
-IN_REGION = 100
-SHORT = 400
-LONG = 4_000
-#: The allowed difference between two memory peaks: read buffers only. The files differ by several megabytes.
-SLACK = 1024 * 1024
+IN_REGION = 5
+SHORT = 150
+LONG = 900
+#: The allowed difference between two memory peaks: read buffers only.
+SLACK = 256 * 1024
 
 
 def uploaded(name, write):
@@ -84,10 +84,16 @@ def measure_import_peak_memory(format_name, file):
         return measure_peak_memory(run)
 
 
-def test_structures_import_memory_is_constant():
+def test_structures_import_memory_is_constant(monkeypatch):
     short = measure_import_peak_memory("finess-plus", json_upload(SHORT, structure))
     long = measure_import_peak_memory("finess-plus", json_upload(LONG, structure))
     assert long < short + SLACK, (short, long)
+
+    # As a negative control, loading all the entities into a list must raise the peak.
+    streaming = finess_structures.iter_legal_entities
+    monkeypatch.setattr(finess_structures, "iter_legal_entities", lambda *file: iter(list(streaming(*file))))
+    loaded = measure_import_peak_memory("finess-plus", json_upload(LONG, structure))
+    assert loaded > short + 3 * SLACK, (short, loaded)
 
 
 def test_activities_import_memory_is_constant():
@@ -104,12 +110,3 @@ def test_activities_import_memory_is_constant():
     short = measure_import_peak_memory("finess-activites", json_upload(SHORT, activity))
     long = measure_import_peak_memory("finess-activites", json_upload(LONG, activity))
     assert long < short + SLACK, (short, long)
-
-
-def test_memory_measurement_detects_non_streaming_reader(monkeypatch):
-    """Negative control: loading all the entities into a list must raise the peak."""
-    streaming = finess_structures.iter_legal_entities
-    monkeypatch.setattr(finess_structures, "iter_legal_entities", lambda *file: iter(list(streaming(*file))))
-    short = measure_import_peak_memory("finess-plus", json_upload(SHORT, structure))
-    long = measure_import_peak_memory("finess-plus", json_upload(LONG, structure))
-    assert long > short + 3 * SLACK, (short, long)

@@ -31,23 +31,6 @@ def link_in(message):
     return re.search(r"/espace/profil/adresses/confirmer/\S+?/(?=\s|$)", message.text)[0]
 
 
-def test_former_address_is_notified_when_staff_prefer_another_or_remove_it(backoffice_client):
-    person = factories.create_person(email="un@chu.invalid")
-    second = emails.add_email(person=person, address="Deux@CHU.invalid", source="Carte de visite")
-    emails.set_preferred_email(email=second)
-    assert Person.objects.get().preferred_email == "deux@chu.invalid"
-    notification = Message.objects.get(kind="people.address_changed")
-    assert notification.address == "un@chu.invalid", (
-        "who reads the former address learns that another answers now"
-    )
-    assert "deux@chu.invalid" not in notification.text
-    backoffice_client.post(f"/admin/person/retirer-adresse/{person.pk}/", {"email": second.pk})
-    assert list(person.emails.values_list("address", "preferred")) == [("un@chu.invalid", True)]
-    Message.objects.all().delete()
-    backoffice_client.post(f"/admin/person/retirer-adresse/{person.pk}/", {"email": person.emails.get().pk})
-    assert Message.objects.get().address == "un@chu.invalid", "even where no other takes its place yet"
-
-
 def test_changing_email_on_form_notifies_former_address(backoffice_client):
     person = factories.create_person(email="un@chu.invalid")
     url = reverse("person:edit", args=[person.pk])

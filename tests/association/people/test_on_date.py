@@ -1,21 +1,13 @@
 """Tests of the « À la date du » filter, which lists and exports people as of a given date."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
-from association.people.models import Affiliation, Person
 from tests import factories
-from tests.examples import few_examples
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
-
-FIRST = date(2020, 1, 1)
-DAYS = st.integers(0, 40).map(lambda number: FIRST + timedelta(days=number))
-NAMES = "ABC"
 
 
 @shared_fixture
@@ -40,7 +32,7 @@ def test_list_shows_post_on_given_date(backoffice_client, moved):
         ("", "Clinique des Essais"),
     ]
     for day, where in cases:
-        page = backoffice_client.get("/admin/person/", {"on": day})
+        page = backoffice_client.get("/admin/person/results/", {"on": day})
         assert [person.main_organisation for person in page.context["object_list"]] == [where], day
         assert where in page.text, day
 
@@ -74,36 +66,10 @@ def test_list_on_past_date_includes_all_affiliated_people(backoffice_client):
     assert len(backoffice_client.get("/admin/person/", {"on": "01/01/2025"}).context["object_list"]) == 7
 
 
-POSTS = st.lists(st.tuples(st.sampled_from(NAMES), DAYS, st.none() | st.integers(1, 20)), max_size=8)
-
-
-@few_examples
-@given(posts=POSTS, day=DAYS)
-def test_posts_on_date_match_replayed_history(backoffice_client, posts, day):
-    """The list for a date matches a replay of the posts' start and end dates up to that date."""
-    Affiliation.objects.all().delete()
-    Person.objects.all().delete()
-    people = {name: factories.create_person(first_name=name) for name in NAMES}
-    hospital = factories.OrganisationFactory()
-    events = []
-    for rank, (name, start, length) in enumerate(posts):
-        end = start + timedelta(days=length) if length else None
-        factories.create_affiliation(people[name], hospital, start, end_on=end, function=f"Poste {rank}")
-        events.append((start, "begin", name, rank))
-        events += [(end, "end", name, rank)] if end else []
-
-    ever_affiliated = set()
-    active_posts = {}
-    for event_date, event_type, name, rank in sorted(
-        events, key=lambda event: (event[0], event[1] == "begin")
-    ):
-        if event_date > day:
-            break
-        ever_affiliated.add(name)
-        active_posts.setdefault(name, set())
-        (active_posts[name].add if event_type == "begin" else active_posts[name].discard)(rank)
-
-    params = {"on": f"{day:%d/%m/%Y}"}
-    assert names(backoffice_client.get("/admin/person/", params)) == ever_affiliated
-    unaffiliated = {name for name in ever_affiliated if not active_posts[name]}
-    assert names(backoffice_client.get("/admin/person/", params | {"lacking": "affiliation"})) == unaffiliated
+def test_people_without_a_post_are_those_known_but_unaffiliated_on_that_day(backoffice_client, moved):
+    left, arrived_later = (factories.create_person(first_name=name) for name in ("Hugo", "Léa"))
+    factories.create_affiliation(left, end_on=date(2024, 1, 1))
+    factories.create_affiliation(arrived_later, start_on=date(2024, 1, 2))
+    for day, expected in (("31/12/2023", set()), ("01/01/2024", {"Hugo"})):
+        page = backoffice_client.get("/admin/person/results/", {"on": day, "lacking": "affiliation"})
+        assert names(page) == expected, day

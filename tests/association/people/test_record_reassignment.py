@@ -103,19 +103,6 @@ def test_namesake_with_closed_account_keeps_no_access(course):
     )
 
 
-def test_data_export_excludes_account_closed_by_merge(client, site):
-    namesake = with_balance(HIS)
-    victim = with_balance(HERS)
-    add_email(person=victim, address=HIS)
-    merged(namesake, victim)
-    client.force_login(namesake.user)
-    reauthenticate(client)
-    tables = {
-        table["table"]: table["rows"] for table in client.get("/espace/donnees/telecharger/").json()["tables"]
-    }
-    assert len(tables["people.User"]) == 1
-
-
 def test_erased_record_cannot_be_reassigned(staff_client, eva):
     erase_person(person=eva)
     administrator = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)

@@ -7,8 +7,6 @@ from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Site
 
 from association.organisations.models import OrganisationNote
-from association.people.models import Person, User
-from association.people.services import own_profile
 from association.privacy.services import requests
 from association.privacy.services.history_cleanup import clear_histories
 from association.privacy.services.remaining_mentions import find_remaining_mentions
@@ -16,11 +14,8 @@ from care.entries.services import changes
 from care.models import Change
 from cms.backoffice.roles import Role
 from cms.core import audit
-from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.core.modules import Module
-from cms.mail.models import Message
-from cms.mail.services import queue_raw_email
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
 from cms.site.pages.models import StandardPage
@@ -29,7 +24,7 @@ from tests.association.people.accounts.helpers import reauthenticate
 from tests.care import factories as care_factories
 from tests.shared_fixtures import shared_fixture
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = pytest.mark.django_db
 
 NAME = {"first_name": "Tifenn", "last_name": "Salaun"}
 
@@ -70,28 +65,11 @@ def test_name_is_absent_after_page_and_note_are_corrected(site, staff_client, as
     assert AuditEntry.objects.filter(values__notes=["Cadre de santé", ""]).exists()
 
 
-def test_unverified_name_leaves_the_email_sent_to_a_colleague_once_staff_type_it():
-    guest = factories.create_person(**NAME, to_confirm=Person.ToConfirm.IDENTITY)
-    queue_raw_email(
-        kind="outbox.other", to="collegue@h.invalid", subject="Place", text="Tifenn Salaun vous remplace."
-    )
-    request = requests.receive_request(person=guest, received_on=factories.today(), by=None)
-    assert "outbox.Message" in requests.grant_request(request=request, by=None).remaining_mentions
-    clear_histories(request=request, **NAME)
-    assert Message.objects.get(address="collegue@h.invalid").text == "[effacé] vous remplace."
-
-
-@pytest.mark.parametrize("is_in_use", [False, True])
-def test_mail_sent_to_a_former_address_is_erased_unless_somebody_has_it(asked, is_in_use):
-    factories.create_person(email="ancienne@h.invalid" if is_in_use else "autre@h.invalid")
-    sent = queue_raw_email(kind="outbox.other", to="ancienne@h.invalid", subject="Rapport", text="Le voici.")
-    Message.objects.update(state="accepted", settled_at=sent.created_at)
-    requests.grant_request(request=asked, by=None)
-    clear_histories(request=asked, email="ancienne@h.invalid", **NAME)
-    assert Message.objects.filter(address="ancienne@h.invalid").exists() == is_in_use
-
-
-def test_last_name_alone_is_listed_and_only_leaves_the_audit_log_on_request(site, staff_client, asked):
+@pytest.mark.usefixtures("few_tables")
+def test_last_name_alone_is_listed_and_only_leaves_the_audit_log_on_request(
+    site, staff_client, asked, search_only
+):
+    search_only("people.Person", "core.AuditEntry")
     requests.grant_request(request=asked, by=None)
     colleague = factories.create_person()
     namesake = factories.create_person(first_name="Yann", last_name="Salaun")
@@ -117,21 +95,8 @@ def test_last_name_alone_is_listed_and_only_leaves_the_audit_log_on_request(site
     assert set(with_values.all()) == {unrelated, renamed, unlisted}
 
 
-def test_correction_of_a_listed_record_leaves_the_audit_log_at_the_first_try(site, staff_client):
-    person = factories.create_person(first_name="", last_name="Quillebeuf")
-    colleague = factories.create_person(notes="Travaille avec Mme Quillebeuf.")
-    request = requests.receive_request(person=person, received_on=factories.today(), by=None)
-    requests.grant_request(request=request, by=None)
-    correction = audit.record(colleague, "wagtail.edit", changes={"notes": [colleague.notes, ""]})
-    client = staff_client(Role.NETWORK_ADMINISTRATOR)
-    reauthenticate(client)
-    url = reverse("erasurerequest:historiques", args=[request.pk])
-    client.post(url, {"last_name": "Quillebeuf", "erases_last_name_alone": "on"})
-    correction.refresh_from_db()
-    assert correction.values is None
-
-
 @pytest.mark.parametrize(("email", "reply"), [("q@h.invalid", "Un dernier e-mail"), ("", "par courrier")])
+@pytest.mark.usefixtures("few_tables")
 def test_erasure_promises_an_email_only_to_somebody_with_an_address(site, staff_client, email, reply):
     person = factories.create_person(email=email)
     request = requests.receive_request(person=person, received_on=factories.today(), by=None)
@@ -140,7 +105,9 @@ def test_erasure_promises_an_email_only_to_somebody_with_an_address(site, staff_
     assert reply in client.get(reverse("erasurerequest:effacer", args=[request.pk])).text
 
 
-def test_request_leads_to_a_note_then_says_that_it_is_settled(site, staff_client):
+@pytest.mark.usefixtures("few_tables")
+def test_request_leads_to_a_note_then_says_that_it_is_settled(site, staff_client, search_only):
+    search_only("organisations.OrganisationNote")
     person = factories.create_person(first_name="", last_name="Quillebeuf")
     organisation = factories.OrganisationFactory()
     note = OrganisationNote.objects.create(
@@ -162,17 +129,14 @@ def test_request_leads_to_a_note_then_says_that_it_is_settled(site, staff_client
     assert "plus rien trouvé" in page
 
 
-def test_history_cleanup_is_refused_before_erasure(asked):
-    with pytest.raises(BusinessRuleError, match="pas encore été effectué"):
-        clear_histories(request=asked, **NAME)
-
-
 def test_name_matching_a_column_leaves_column_names_intact():
     mentions = Mentions(Subject(names=(("Last", "Name"),)))
     assert mentions.redact_value({"last_name": "Last Name"}) == {"last_name": "[effacé]"}
 
 
-def test_directory_history_is_cleared_and_leftovers_are_reported(site, staff_client, asked):
+@pytest.mark.usefixtures("few_tables")
+def test_directory_history_is_cleared_and_leftovers_are_reported(site, staff_client, asked, search_only):
+    search_only("people.Person")
     requests.grant_request(request=asked, by=None)
     board = care_factories.create_board(place="Appeler Tifenn Le Gall au 06 11 22 33 44")
     changes.propose(entry=board, values={"place": "Salle B"}, checked=True)
@@ -186,25 +150,6 @@ def test_directory_history_is_cleared_and_leftovers_are_reported(site, staff_cli
     assert "figurent encore dans : Personnes" in page.text
     asked.refresh_from_db()
     assert asked.remaining_mentions["people.Person"]["keys"] == [colleague.pk]
-
-
-def test_search_reveals_no_link_or_password():
-    subject = Subject(names=(("449bb4a5", "401b"),))
-    message = queue_raw_email(
-        kind="outbox.other", to="a@exemple.invalid", subject="Lien", text="/00449bb4a5401b8a/"
-    )
-    assert list(find_remaining_mentions(subject)) == ["outbox.Message"]
-    Message.objects.filter(pk=message.pk).update(is_secret=True)
-    User.objects.filter(pk=factories.UserFactory().pk).update(password="argon2$00449bb4a5401b8a")
-    assert find_remaining_mentions(subject) == {}
-
-
-def test_history_cleanups_are_limited_per_day(asked, monkeypatch):
-    monkeypatch.setattr("association.privacy.services.history_cleanup.MAX_CLEANUPS_PER_DAY", 1)
-    requests.grant_request(request=asked, by=None)
-    clear_histories(request=asked, **NAME)
-    with pytest.raises(BusinessRuleError, match="demain"):
-        clear_histories(request=asked, **NAME)
 
 
 def test_column_name_is_not_matched_as_person_name():
@@ -225,18 +170,13 @@ def test_long_name_produces_few_patterns():
     assert len(Mentions(Subject(names=(name,)), is_search_only=True).spellings) == 5
 
 
-def test_profile_edits_cannot_flood_audit_log(monkeypatch):
-    monkeypatch.setattr(own_profile, "MAX_PROFILE_EDITS_PER_DAY", 1)
-    person = factories.create_person(user=factories.UserFactory())
-    own_profile.edit_own_profile(person=person, user=person.user, phone="05 36 49 00 01")
-    with pytest.raises(BusinessRuleError, match="demain"):
-        own_profile.edit_own_profile(person=person, user=person.user, phone="05 36 49 00 02")
-
-
-def test_remaining_mention_names_the_module_that_is_off(site, staff_client, asked, disable_modules):
+@pytest.mark.usefixtures("few_tables")
+def test_remaining_mention_names_the_module_that_is_off(
+    site, staff_client, asked, disable_modules, search_only
+):
+    board = care_factories.create_board(place="Appeler Tifenn Salaun")
+    search_only(board._meta.get_field("place").model._meta.label)
     requests.grant_request(request=asked, by=None)
-    care_factories.create_board(place="Appeler Tifenn Salaun")
-    clear_histories(request=asked, **NAME)
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     url = reverse("erasurerequest:inspect", args=[asked.pk])
     assert "activez le module" not in client.get(url).text

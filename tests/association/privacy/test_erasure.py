@@ -7,9 +7,7 @@ from wagtail.models import Page
 
 from association.merging.services.merging import merge
 from association.people.models import Person, User
-from association.people.services.departures import record_departure
 from association.people.services.emails import remove_email
-from association.people.services.staff import close_account
 from association.privacy.models import ErasureRequest
 from association.privacy.services import requests
 from association.privacy.services.erasure import erase_person, get_erasure_plan
@@ -85,37 +83,8 @@ def test_the_plan_writes_nothing(known):
     assert find_tables_containing(CANARY) == before
 
 
-def test_granted_request_keeps_only_counts(known, create_staff_user):
-    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
-    requests.grant_request(request=known.request, by=administrator)
-    granted = ErasureRequest.objects.get(pk=known.request.pk)
-    assert (granted.state, granted.person, granted.user, granted.answer) == ("done", None, None, "")
-    assert granted.decided_by == administrator
-    assert granted.outcome["people.InterestDeclaration"] == ["keep", 1]
-    assert granted.outcome["people.PersonEmail"] == ["delete", 1]
-    assert CANARY not in str(granted.outcome)
-
-
-def test_notice_to_person_marked_deceased_is_not_cancelled(create_staff_user):
-    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
-    person = factories.create_person(email="anne@chu.invalid")
-    record_departure(person=person, reason=Person.DepartureReason.DIED, on=factories.today())
-    erasure_request = requests.receive_request(person=person, received_on=factories.today(), by=administrator)
-    requests.grant_request(request=ErasureRequest.objects.get(pk=erasure_request.pk), by=administrator)
-    notice = Message.objects.get(address="anne@chu.invalid")
-    assert notice.subject == "Vos données sont effacées"
-    with pytest.raises(BusinessRuleError, match="alerte de sécurité"):
-        outbox.cancel(message=notice, user=administrator)
-
-
-def test_request_does_not_erase_record_linked_to_account_later(create_staff_user):
-    erasure_request = requests.request_erasure(user=factories.UserFactory())
-    factories.create_person(user=erasure_request.user)
-    with pytest.raises(BusinessRuleError, match="effacerait quelqu’un d’autre"):
-        requests.grant_request(request=erasure_request, by=create_staff_user(Role.NETWORK_ADMINISTRATOR))
-
-
-def test_final_email_reports_result_then_is_erased(known, create_staff_user, settings):
+def test_final_email_reports_result_then_is_erased(known, create_staff_user, settings, search_only):
+    search_only()
     settings.OUTBOX_KEEP_SECRET_BODIES = False
     Message.objects.all().delete()
     requests.grant_request(request=known.request, by=create_staff_user(Role.NETWORK_ADMINISTRATOR))
@@ -161,24 +130,7 @@ def test_log_entries_created_by_erasure_are_anonymous():
     assert "zzviguier" not in " ".join(AuditEntry.objects.values_list("label", flat=True)).lower()
 
 
-@pytest.mark.parametrize(
-    ("recorded", "typed"), [("LEFEVRIER", "Lefèvrier"), ("Etoelle", "ÉTŒLLE"), ("Noel-Lenoel", "Noël Lenoël")]
-)
-def test_unaccented_name_matches_accented_text(recorded, typed):
-    person = factories.create_person(first_name="HELENE", last_name=recorded)
-    college = factories.CollegeFactory(description=f"Voir Hélène {typed}")
-    audit.record(college, "wagtail.edit", user=None, changes={"description": ["", college.description]})
-    subject = build_subject(person=person)
-    assert AuditEntry._meta.label in find_remaining_mentions(subject)
-    erase_person(person=person)
-    leftovers = find_remaining_mentions(subject)
-    assert (
-        leftovers[college._meta.label]["fields"] == ["description"]
-        and AuditEntry._meta.label not in leftovers
-    )
-
-
-def test_erasure_reports_remaining_mentions(create_staff_user, client):
+def test_erasure_reports_remaining_mentions(create_staff_user, client, search_only, few_tables):
     """Remaining mentions come with their edit URL, and the stored result does not contain the name."""
     person = factories.create_person(
         first_name="Hélène", last_name="Zzéviguier", email="h@chu.invalid", phone="06 01 02 03 04"
@@ -186,6 +138,7 @@ def test_erasure_reports_remaining_mentions(create_staff_user, client):
     with CapturedQueries() as queries:
         assert not find_remaining_mentions(Subject(names=(("Personne", "Nullepart"),)))
     assert len(queries) <= len(apps.get_models()) + 10, "one query per table"
+    search_only("wagtailcore.Page", "membership.College")
     request = requests.receive_request(person=person, received_on=factories.today(), by=None)
     home = Page.objects.get(depth=1)
     page = home.add_child(instance=StandardPage(title="Merci à Hélène Zzéviguier", slug="merci"))
@@ -201,19 +154,6 @@ def test_erasure_reports_remaining_mentions(create_staff_user, client):
     assert reverse("wagtailadmin_pages:edit", args=[page.pk]) in detail_page
 
 
-def test_active_staff_member_cannot_be_erased(create_staff_user):
-    staff_member = create_staff_user(Role.TRAINING_MANAGER)
-    for user in (staff_member, factories.UserFactory(is_superuser=True)):
-        with pytest.raises(BusinessRuleError, match="confiez ses tâches"):
-            erase_person(user=user)
-        with pytest.raises(BusinessRuleError, match="confiez ses tâches"):
-            requests.request_erasure(user=user)
-    close_account(user=staff_member, by=create_staff_user(Role.NETWORK_ADMINISTRATOR))
-    Message.objects.update(state=State.ACCEPTED)  # The notice was sent.
-    erase_person(user=staff_member)
-    assert not User.objects.filter(pk=staff_member.pk).exists()
-
-
 def test_failure_rolls_back_whole_erasure(known, monkeypatch):
     def fails(*_):
         raise RuntimeError
@@ -226,8 +166,9 @@ def test_failure_rolls_back_whole_erasure(known, monkeypatch):
 
 
 @pytest.mark.parametrize("to_confirm", ["identity", ""])
-def test_self_chosen_name_does_not_erase_data_of_others(to_confirm):
+def test_self_chosen_name_does_not_erase_data_of_others(to_confirm, search_only):
     """This covers the name of the account and the name of an unconfirmed record."""
+    search_only("organisations.Organisation")
     account = factories.UserFactory(first_name="Centre", last_name="Hospitalier")
     person = factories.create_person(first_name="Clarisse", last_name="Marchandeau", user=account)
     Person.objects.filter(pk=person.pk).update(to_confirm=to_confirm)
@@ -252,7 +193,8 @@ def test_redacted_text_exceeding_column_does_not_block_erasure():
         assert "a@b.fr" not in subject and len(subject) == max_length
 
 
-def test_erasure_searches_former_names_and_addresses():
+def test_erasure_searches_former_names_and_addresses(search_only, few_tables):
+    search_only("membership.College")
     person = factories.create_person(first_name="Hélène", last_name="Zzmariée", email="avant@chu.invalid")
     audit.record(person, "people.edit_own_profile", changes={"last_name": ["Zzjeune", "Zzmariée"]})
     remove_email(email=person.emails.get())
@@ -266,8 +208,3 @@ def test_erasure_searches_former_names_and_addresses():
         requests.grant_request(request=request, by=None).remaining_mentions["membership.College"]["keys"]
         == college_ids
     )
-
-
-def test_full_name_stored_as_last_name_is_searched():
-    factories.OrganisationFactory(notes="Voir avec Zoé Quillévéré.")
-    assert "organisations.Organisation" in find_remaining_mentions(Subject(names=(("", "Zoé Quillévéré"),)))

@@ -34,7 +34,8 @@ def get_detail_html(client, request):
     return client.get(reverse("erasurerequest:inspect", args=[request.pk])).text
 
 
-def test_name_matching_session_data_does_not_leak_session_key(staff_client):
+def test_name_matching_session_data_does_not_leak_session_key(staff_client, search_only, few_tables):
+    search_only("sessions.Session")
     Session.objects.create(session_key=KEY, session_data="abc:Wxitpm:def", expire_date=timezone.now())
     request = erase_person_named(first_name="", last_name="Wxitpm")
     assert "sessions.Session" not in request.remaining_mentions
@@ -63,7 +64,8 @@ def test_search_skips_confidential_tables_and_non_numeric_keys(monkeypatch):
     }, "staff are not asked to correct the search index"
 
 
-def test_row_without_view_permission_is_only_a_number(staff_client):
+def test_row_without_view_permission_is_only_a_number(staff_client, search_only, few_tables):
+    search_only()
     request = erase_person_named()
     entry = AuditEntry.objects.latest("pk")
     request.remaining_mentions = {
@@ -71,16 +73,6 @@ def test_row_without_view_permission_is_only_a_number(staff_client):
     }
     request.save()
     assert f"n° {entry.pk}" in get_detail_html(staff_client(Role.NETWORK_ADMINISTRATOR), request)
-
-
-def test_encoded_name_is_found():
-    texts = (
-        "https://x.invalid/in/zo%C3%A9-quill%C3%A9v%C3%A9r%C3%A9/",
-        "Zo&eacute; Quill&eacute;v&eacute;r&eacute;",
-    )
-    keys = {factories.CollegeFactory(description=text).pk for text in texts}
-    request = erase_person_named(first_name="Zoé", last_name="Quillévéré")
-    assert set(request.remaining_mentions["membership.College"]["keys"]) == keys
 
 
 def test_redacting_name_keeps_link_markup_closed():

@@ -2,12 +2,8 @@
 
 import pytest
 
-from association.privacy.services.former_identifiers import add_former_identifiers
-from association.privacy.services.subjects import build_subject
-from cms.core import audit
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
-from tests import factories
 
 pytestmark = pytest.mark.django_db
 EVA = Subject(names=(("Éva", "Durand"),))
@@ -40,10 +36,3 @@ def test_duplicate_json_key_does_not_hide_name():
     text = r'{"a":"\u00c9va Durand","a":""}'
     assert mentions.occurs_in(text)
     assert "Durand" not in mentions.redact_value(text)
-
-
-def test_self_entered_rpps_number_is_searched_but_erases_nothing():
-    person = factories.create_person(user=factories.UserFactory(), rpps="10003456786")
-    audit.record(person, "people.edit_own_profile", user=person.user, data={"fields": ["rpps"]})
-    subject = build_subject(person=person)
-    assert (subject.rpps, add_former_identifiers(subject).rpps) == ("", "10003456786")

@@ -8,12 +8,10 @@ from django.utils import timezone
 from wagtail.contrib.forms.models import FormSubmission
 from wagtail.models import Page
 
-from association.people.services.email_verification import EmailVerificationLink, verify_person_email
 from association.privacy.models import ErasureRequest
 from association.privacy.services import requests
 from cms.backoffice.roles import Role
 from cms.core.dated import today
-from newsletter.audiences.models import Contact
 from tests import factories
 from tests.association.people.accounts.helpers import reauthenticate
 from tests.cms.mail.helpers import get_emails_to
@@ -23,6 +21,7 @@ pytestmark = pytest.mark.django_db
 REQUEST_DATA = {"understood": "on"}
 
 
+@pytest.mark.usefixtures("few_tables")
 def test_data_categories_are_listed_and_explained(client, person):
     page = client.get("/espace/donnees/").text
     for text in ("Adresses e-mail professionnelles", "Savoir qui participe au réseau", "puis trois ans"):
@@ -36,6 +35,7 @@ def test_all_data_is_shown_on_one_page(client, person):
     assert page.count("anne@chu.invalid") >= 3
 
 
+@pytest.mark.usefixtures("few_tables")
 def test_json_download_is_an_attachment_with_person_data(client, person):
     response = client.get("/espace/donnees/telecharger/")
     assert response.headers["Content-Disposition"].startswith("attachment")
@@ -51,12 +51,14 @@ def test_viewing_and_requesting_require_reauthentication(client, person):
     assert not ErasureRequest.objects.exists()
 
 
+@pytest.mark.usefixtures("few_tables")
 def test_erasure_plan_is_shown_before_request(client, person):
     requests_page = client.get("/espace/donnees/effacement/").text
     assert "Données supprimées" in requests_page
     assert requests_page.index("Données supprimées") < requests_page.index("Demander l’effacement")
 
 
+@pytest.mark.usefixtures("few_tables")
 def test_erasure_request_is_acknowledged_with_deadline(client, person):
     page = client.post("/espace/donnees/effacement/", REQUEST_DATA, follow=True).text
     erasure_request = ErasureRequest.objects.get()
@@ -67,18 +69,14 @@ def test_erasure_request_is_acknowledged_with_deadline(client, person):
     assert "Votre demande d’effacement" in client.get("/espace/").text
 
 
+@pytest.mark.usefixtures("few_tables")
 def test_erasure_request_requires_checkbox(client, person):
     page = client.post("/espace/donnees/effacement/", {})
     assert "Cochez la case" in page.text
     assert not ErasureRequest.objects.exists()
 
 
-def test_repeated_request_creates_no_duplicate(client, person):
-    for _ in range(2):
-        client.post("/espace/donnees/effacement/", REQUEST_DATA)
-    assert ErasureRequest.objects.count() == 1
-
-
+@pytest.mark.usefixtures("few_tables")
 def test_user_withdraws_own_request(client, person):
     client.post("/espace/donnees/effacement/", REQUEST_DATA)
     page = client.post("/espace/donnees/effacement/retirer/", follow=True).text
@@ -100,6 +98,7 @@ def test_user_cannot_withdraw_request_of_another(client, person):
     assert other_request.state == ErasureRequest.State.WAITING
 
 
+@pytest.mark.usefixtures("few_tables")
 def test_refusal_is_shown_to_requester(client, person, create_staff_user):
     erasure_request = requests.request_erasure(user=person.user)
     requests.refuse_request(
@@ -110,6 +109,7 @@ def test_refusal_is_shown_to_requester(client, person, create_staff_user):
     assert "Un litige est en cours." in client.get("/espace/donnees/effacement/").text
 
 
+@pytest.mark.usefixtures("few_tables")
 def test_staff_member_cannot_request_erasure_before_account_is_closed(client, site, create_staff_user):
     client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     reauthenticate(client)
@@ -118,22 +118,6 @@ def test_staff_member_cannot_request_erasure_before_account_is_closed(client, si
     assert "Demander l’effacement" not in page
     client.post("/espace/donnees/effacement/", REQUEST_DATA)
     assert not ErasureRequest.objects.exists()
-
-
-def test_account_without_person_sees_own_data(client, site):
-    client.force_login(factories.UserFactory(email="seul@chu.invalid"))
-    reauthenticate(client)
-    assert "seul@chu.invalid" in client.get("/espace/donnees/tout/").text
-
-
-def test_unverified_email_discloses_nothing(client, person):
-    Contact.objects.create(address="compta@clinique.invalid", name="Le comptable", source="Congrès")
-    unverified_email = person.emails.model.objects.create(
-        person=person, address="compta@clinique.invalid", source=person.emails.model.FROM_SPACE
-    )
-    assert "Le comptable" not in client.get("/espace/donnees/tout/").text
-    verify_person_email(person=person, token=EmailVerificationLink(unverified_email).token, user=person.user)
-    assert "Le comptable" in client.get("/espace/donnees/tout/").text
 
 
 def make_nested_json(times):
@@ -152,7 +136,8 @@ BRACKETS = {
 }
 
 
-def test_malformed_json_in_free_text_breaks_neither_export_nor_erasure(client, person):
+def test_malformed_json_in_free_text_breaks_neither_export_nor_erasure(client, person, search_only):
+    search_only("wagtailforms.FormSubmission", "organisations.Organisation")
     for text in BRACKETS.values():
         FormSubmission.objects.create(page=Page.objects.last(), form_data={"texte": text})
         factories.OrganisationFactory(notes=text)

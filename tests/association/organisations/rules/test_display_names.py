@@ -30,6 +30,7 @@ CAPITALS = st.text(st.sampled_from("ABCDEFGHIJKLMNOPQRSTUVWXYZÉÈÀÇŒ01234567
         ("S A CLINIQUE N DAME", "S A clinique N Dame"),
         ("CLINIQUE S A DU PARC", "Clinique S A du Parc"),
         ("CLINIQUE J'AIME", "Clinique J’Aime"),
+        ("CMP SECTEUR 2 A ALBI BAT 12A", "CMP secteur 2 à Albi Bat 12A"),
         ("A DOMICILE", "A domicile"),
         ("Hopital  A Domicile", "Hopital A Domicile"),
         ("Clinique du Lac", "Clinique du Lac"),

@@ -117,3 +117,9 @@ def test_name_is_looked_up_without_its_town_only_if_it_is_distinctive():
     assert get_keys("clinique") == get_keys("clinique albi") == {("albi", "clinique"), ("", "albi clinique")}
     assert get_keys("pasteur") == {("albi", "pasteur"), ("", "albi pasteur"), ("", "pasteur")}
     assert duplicates.get_namesake_key(describe("clinique", town="albi")) == "albi clinique"
+
+
+def test_namesake_key_is_the_first_of_the_names():
+    names = frozenset({frozenset({"pasteur"}), frozenset({"ambroise"})})
+
+    assert duplicates.get_namesake_key(OrganisationFeatures("site", names)) == "ambroise"

@@ -68,7 +68,8 @@ def sign_in_with_totp(user):
 
 
 def is_signed_in(client):
-    return client.get("/espace/").status_code == 200
+    """Return whether Mon espace lets the client in. OPTIONS is checked like GET, but renders no page."""
+    return client.options("/espace/").status_code == 200
 
 
 def get_second_factors(user):

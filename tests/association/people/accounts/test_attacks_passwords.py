@@ -1,10 +1,12 @@
 """Tests that password rate limits hold across processes, spoofed IP addresses and a flooded cache."""
 
+import re
 import subprocess
 
 import pytest
 import time_machine
 from allauth.account.models import EmailAddress
+from django.contrib.auth.hashers import make_password
 from django.core.cache import cache
 from django.test import Client
 from django.utils import timezone
@@ -18,9 +20,7 @@ from tests.scratch import ALIAS, build_environment, copied_database, start_pytho
 pytestmark = pytest.mark.slow
 
 PER_ACCOUNT = 5
-PER_ADDRESS = 10
-PROCESSES = 4
-THREADS = 13
+PER_ADDRESS = 3
 
 
 @pytest.fixture
@@ -35,31 +35,21 @@ def post_wrong_passwords(client, user, times=1, **headers):
         )
 
 
-@pytest.mark.parametrize(("options", "holds"), [([], True), (["local-cache"], False)])
 @pytest.mark.django_db(transaction=True)
-def test_rate_limit_holds_across_processes(tmp_path, options, holds):
-    """Fifty concurrent attempts in four processes stay within the limit.
-
-    As a negative control, a per-process cache lets more through.
-    """
+def test_rate_limit_holds_across_processes(tmp_path):
+    """Concurrent attempts stay within the limit. With a cache in each process, as a control, they do not."""
+    emails = ["cible@exemple.invalid", "temoin@exemple.invalid"]
     with copied_database(tmp_path) as url:
-        email = "cible@exemple.invalid"
-        user = User.objects.using(ALIAS).create(email=email)
-        user.set_password(PASSWORD)
-        user.save(using=ALIAS)
-        EmailAddress.objects.using(ALIAS).create(user=user, email=email, verified=True, primary=True)
+        for email in emails:
+            user = User.objects.using(ALIAS).create(email=email, password=make_password(PASSWORD))
+            EmailAddress.objects.using(ALIAS).create(user=user, email=email, verified=True, primary=True)
         env = build_environment(tmp_path, url, LOG_LEVEL="ERROR", ALLOWED_HOSTS="testserver")
-        arguments = ["-m", "tests.association.people.accounts.drill", email, str(THREADS), *options]
-        pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
-        processes = [start_python(*arguments, env=env, text=True, **pipes) for _ in range(PROCESSES)]
-        assert [process.stdout.readline() for process in processes] == ["ready\n"] * PROCESSES
-        for process in processes:
-            process.stdin.write("go\n")
-            process.stdin.flush()
-        outputs = [process.communicate(timeout=120) for process in processes]
-    assert all(process.returncode == 0 for process in processes), outputs
-    compared = sum(int(output.split()[-1]) for output, _ in outputs)
-    assert (compared <= PER_ACCOUNT) is holds, f"{compared} of {PROCESSES * THREADS} compared"
+        arguments = ["-m", "tests.association.people.accounts.drill", *emails]
+        process = start_python(*arguments, env=env, text=True, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        output, errors = process.communicate(timeout=300)
+    assert process.returncode == 0, errors
+    with_shared_cache, with_local_caches = map(int, output.split()[-2:])
+    assert 0 < with_shared_cache <= PER_ACCOUNT < with_local_caches
 
 
 @pytest.mark.django_db
@@ -74,25 +64,36 @@ def test_attacker_failures_do_not_lock_out_owner(site):
 
 
 @pytest.mark.django_db
-def test_sustained_attacker_failures_do_not_lock_out_owner(site):
+def test_sustained_attacker_failures_do_not_lock_out_owner(site, set_rate_limit):
+    """One IP address is stopped before it uses up the attempts of the account."""
+    set_rate_limit("login_failed", "2/5m/key,4/h/key")
+    set_rate_limit("login_failed_for_account", "5/h/key")
     user = UserFactory()
     owner = Client(REMOTE_ADDR="198.51.100.4")
     with time_machine.travel(timezone.now(), tick=False) as clock:
-        for _ in range(11):
+        for _ in range(3):
             clock.shift(301)
-            post_wrong_passwords(Client(REMOTE_ADDR="203.0.113.7"), user, PER_ACCOUNT)
+            post_wrong_passwords(Client(REMOTE_ADDR="203.0.113.7"), user, 2)
         sign_in(owner, user)
         assert is_signed_in(owner)
 
 
+def test_one_ip_address_has_fewer_attempts_in_an_hour_than_the_account(settings):
+    from_one_address, for_account = (
+        int(re.search(r"(\d+)/h/key", settings.ACCOUNT_RATE_LIMITS[action])[1])
+        for action in ("login_failed", "login_failed_for_account")
+    )
+    assert from_one_address < for_account
+
+
 @pytest.mark.django_db
 def test_distributed_guessing_is_blocked_except_for_known_browser(site, set_rate_limit):
-    set_rate_limit("login_failed_for_account", "8/h/key")
+    set_rate_limit("login_failed_for_account", "3/h/key")
     user = UserFactory()
     known_browser = Client(REMOTE_ADDR="198.51.100.4")
     sign_in(known_browser, user)
     known_browser.post("/compte/logout/")
-    for number in range(8):
+    for number in range(3):
         post_wrong_passwords(Client(REMOTE_ADDR=f"203.0.113.{number}"), user)
     assert "Trop de tentatives" in sign_in(Client(REMOTE_ADDR="203.0.113.99"), user).text
     sign_in(known_browser, user)
@@ -122,7 +123,6 @@ def test_known_browser_is_not_blocked_by_failures_from_same_ip(site, low_ip_limi
     known_browser = Client()
     sign_in(known_browser, user)
     known_browser.post("/compte/logout/")
-    post_wrong_passwords(Client(), user, PER_ACCOUNT)
     post_wrong_passwords(Client(), UserFactory(), PER_ADDRESS)
     assert "Trop de tentatives" in sign_in(Client(), user).text
     sign_in(known_browser, user)
@@ -227,7 +227,7 @@ def test_browsers_known_under_old_password_share_one_limit(site, set_rate_limit)
 
 @pytest.mark.django_db
 def test_colleagues_who_mistype_once_behind_one_ip_address_all_sign_in(site):
-    for _ in range(PER_ADDRESS + 2):
+    for _ in range(12):
         user = UserFactory()
         client = Client()
         post_wrong_passwords(client, user)

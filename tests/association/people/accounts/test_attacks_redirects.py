@@ -127,11 +127,12 @@ def test_sign_in_by_code_has_no_open_redirect(client, site, elsewhere):
     assert is_same_site_response(response)
 
 
-@pytest.mark.parametrize("path", ["password/change/", "email/", "sessions/", "tiers/", "second-facteur/"])
-def test_account_management_has_no_open_redirect(client, site, path, elsewhere):
+def test_account_management_has_no_open_redirect(client, site, elsewhere):
     client.force_login(UserFactory())
-    assert is_same_site_response(client.get(f"/compte/{path}", {"next": elsewhere}))
-    assert is_same_site_response(client.post(f"/compte/{path}", {"next": elsewhere, "action_add": ""}))
+    for page in ("password/change/", "email/", "sessions/", "tiers/", "second-facteur/"):
+        path = f"/compte/{page}"
+        assert is_same_site_response(client.get(path, {"next": elsewhere})), path
+        assert is_same_site_response(client.post(path, {"next": elsewhere, "action_add": ""})), path
 
 
 def test_account_without_role_is_redirected_from_back_office(client, site):

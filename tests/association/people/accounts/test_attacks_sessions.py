@@ -121,11 +121,11 @@ def test_idle_session_expires(site, create_staff_user, role, hours, stays):
         assert is_signed_in(client) is stays
 
 
-@pytest.mark.parametrize(("role", "days"), [(None, 30), (Role.TRAINING_MANAGER, 7)])
-def test_active_session_expires_at_maximum_age(site, create_staff_user, role, days):
+@pytest.mark.parametrize(("role", "days", "hours"), [(None, 30, 9 * 24 + 23), (Role.TRAINING_MANAGER, 7, 11)])
+def test_active_session_expires_at_maximum_age(site, create_staff_user, role, days, hours):
     client = sign_in_with_browser(create_staff_user(role) if role else UserFactory())
     started_at = timezone.now()
-    step = timedelta(hours=10)
+    step = timedelta(hours=hours)
     elapsed = step
     while elapsed < timedelta(days=days):
         with time_machine.travel(started_at + elapsed):
@@ -273,11 +273,12 @@ class TestForgottenPassword:
 
 
 @pytest.mark.parametrize("path", ["reauthenticate", "password/change", "second-facteur/reauthenticate"])
-def test_exhausting_password_attempts_ends_session(site, path):
+def test_exhausting_password_attempts_ends_session(site, path, set_rate_limit):
+    set_rate_limit("reauthentication_in_session", "2/d/key")
     user = UserFactory()
     thief = sign_in_with_browser(user)
     owner = sign_in_with_browser(user, IPHONE)
-    for _ in range(21):
+    for _ in range(3):
         assert is_signed_in(thief)
         thief.post(f"/compte/{path}/")
     assert (is_signed_in(thief), is_signed_in(owner)) == (False, True)

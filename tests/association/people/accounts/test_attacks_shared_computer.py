@@ -169,11 +169,12 @@ def test_copied_cookie_does_not_gain_email_confirmation(client, site):
     assert not is_signed_in(thief)
 
 
-def test_browser_that_set_password_is_not_locked_out_by_neighbours(client, site):
+def test_browser_that_set_password_is_not_locked_out_by_neighbours(client, site, set_rate_limit):
     user = UserFactory()
     form = client.get(extract_link(ask_reset(user), "/compte/password/reset/key/")).url
     client.post(form, {"password1": CHOSEN, "password2": CHOSEN})
-    for number in range(10):
+    set_rate_limit("login_failed_from_ip", "1/h/key")
+    for number in range(2):
         Client().post("/compte/login/", {"login": f"{number}@exemple.invalid", "password": PASSWORD})
     client.post("/compte/login/", {"login": user.email, "password": CHOSEN})
     assert is_signed_in(client)

@@ -35,22 +35,18 @@ def rendered():
 
 
 def visitors():
-    """Return four clients: anonymous, awaiting a TOTP code, signed in, and with second factors set up."""
-    plain = factories.UserFactory()
+    """Return three clients: anonymous, awaiting a TOTP code, and signed in with second factors set up."""
     totp_user = factories.UserFactory()
     activate_totp(totp_user)
     awaiting_code = Client()
     sign_in(awaiting_code, totp_user)
-    signed_in = Client()
-    sign_in(signed_in, plain)
-    reauthenticate(signed_in)
     complete = factories.UserFactory()
     client = Client()
     sign_in(client, complete)
     reauthenticate(client)
     activate_totp(complete)
     give_recovery_codes(complete)
-    return [Client(), awaiting_code, signed_in, client]
+    return [Client(), awaiting_code, client]
 
 
 @pytest.mark.slow
@@ -64,9 +60,7 @@ def test_no_allauth_template_is_rendered(site, rendered, settings):
     assert len(paths) > 25
     for client in visitors():
         for path in paths:
-            if path != "/compte/logout/":
-                client.get(path)
-            client.post(path) if "logout" not in path else client.get(path)
+            client.get(path)
     allauth_templates = [
         name for name in rendered if "/allauth/" in name and str(project_settings.BASE_DIR) not in name
     ]

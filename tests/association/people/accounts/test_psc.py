@@ -14,6 +14,7 @@ from django.test import Client
 
 from association.people.accounts.openid_connect import log_failure
 from association.people.accounts.psc.adapter import SocialAccountAdapter
+from association.people.accounts.psc.claims import NotAProfessional, parse_psc_identity
 from association.people.models import Person, User
 from association.people.services import own_profile
 from cms.backoffice.roles import Role
@@ -123,15 +124,6 @@ class TestKnownPerson:
         assert "Pro Santé Connect" in get_emails_to(user.email)[0].text
         assert SocialAccount.objects.count() == 1
 
-    def test_new_account_is_linked_to_person_with_same_rpps_number(self, client, psc_provider):
-        person = factories.create_person(rpps=NUMBER, first_name="Anne", last_name="Martin")
-        sign_in_with_psc(client)
-        submit_email(client)
-        confirm_email(client, ADDRESS)
-        person.refresh_from_db()
-        assert person.user.email == ADDRESS
-        assert Person.objects.count() == 1
-
     def test_removed_card_is_refused_until_linked_again(self, client, psc_provider):
         user = link_psc_card(create_matching_account())
         sign_in_with_psc(client)
@@ -229,13 +221,6 @@ class TestLinkingExistingAccount:
         reauthenticate(client)
         return sign_in_with_psc(client, process="connect")
 
-    def test_linking_card_saves_rpps_number_on_person(self, client, psc_provider):
-        person = factories.create_person(user=factories.UserFactory())
-        self.join(client, person.user)
-        person.refresh_from_db()
-        assert person.rpps == NUMBER
-        assert SocialAccount.objects.get().user == person.user
-
     def test_card_is_not_linked_to_user_who_signed_in_meanwhile(self, client, psc_provider):
         """On a shared computer, a colleague has left a tab open at the provider."""
         callback_url = authorize_at_psc(client, process="connect")
@@ -296,12 +281,14 @@ class TestRefusedIdentities:
             ({"SubjectNameID": "8997000244٥٠"}, "pas valable"),
         ],
     )
-    def test_identity_without_professional_claims_is_refused(
-        self, client, psc_provider, claim_overrides, why
-    ):
+    def test_identity_without_professional_claims_is_refused(self, claim_overrides, why):
+        with pytest.raises(NotAProfessional, match=why):
+            parse_psc_identity(build_claims() | claim_overrides)
+
+    def test_visitor_is_told_why(self, client, psc_provider):
         create_matching_account()
-        psc_provider.userinfo = claim_overrides
-        assert_psc_callback_refused(client, authorize_at_psc(client), why)
+        psc_provider.userinfo = {"SubjectRefPro": None}
+        assert_psc_callback_refused(client, authorize_at_psc(client), "Aucun exercice professionnel")
 
 
 class TestTampering:

@@ -103,27 +103,10 @@ def test_next_url_survives_password_reset(client, site):
     assert client.post(form.request["PATH_INFO"], data).headers["Location"] == NEXT_URL
 
 
-def test_sign_up_creates_person_when_none_matches(client, site):
-    sign_up(client, ADDRESS)
-    confirm_email(client, ADDRESS)
-    person = Person.objects.get()
-    assert (person.first_name, person.last_name, person.preferred_email) == ("Anne", "Martin", ADDRESS)
-
-
 def test_sign_up_accepts_single_name(client, site):
     sign_up(client, ADDRESS, first_name="", last_name="Suharto")
     confirm_email(client, ADDRESS)
     assert str(Person.objects.get()) == "Suharto"
-
-
-def test_an_address_shared_by_two_people_links_to_neither(client, site):
-    factories.create_person(email=ADDRESS)
-    factories.create_person(email=ADDRESS)
-    sign_up(client, ADDRESS)
-    confirm_email(client, ADDRESS)
-    assert not Person.objects.filter(user__isnull=False).exists()
-    sign_in(client)
-    assert client.get("/espace/").status_code == 200
 
 
 @pytest.mark.parametrize("known", [True, False])

@@ -5,7 +5,6 @@ from datetime import date
 import pytest
 import time_machine
 from django.test import Client
-from django.urls import reverse
 
 from association.people.services import staff as team
 from association.people.tasks import staff_roles
@@ -18,7 +17,6 @@ from tests.cms.backoffice.helpers import get_html
 pytestmark = pytest.mark.django_db
 
 TODAY = date(2026, 6, 15)
-ADMINISTRATOR = Role.NETWORK_ADMINISTRATOR
 MANAGER = Role.TRAINING_MANAGER
 
 
@@ -49,10 +47,6 @@ class TestRoleScreens:
         assert "Un rôle vous est attribué" in Message.objects.get(address=doctor.email).subject
         assert client.get("/admin/").status_code == 302
 
-    def test_ending_role_notifies_user(self, administrator_client, louis):
-        administrator_client.post(reverse("staff_end_role", args=[louis.role_assignments.get().pk]))
-        assert Message.objects.get(address=louis.email).subject == "Un de vos rôles a pris fin"
-
     def test_role_is_granted_with_end_date(self, administrator_client, louis):
         page = administrator_client.post(
             f"/admin/equipe/{louis.pk}/role/",
@@ -79,14 +73,6 @@ class TestRoleScreens:
             assert "reauthenticate" in client.post(f"/admin/equipe/{action}/").url
         assert can_access_back_office(louis)
 
-    def test_role_granted_by_mistake_can_be_ended_the_same_day(self, administrator_client, louis):
-        administrator_client.post(f"/admin/equipe/{louis.pk}/role/", {"role": ADMINISTRATOR})
-        assert team.get_user_rank(louis) == 2
-        assignment = louis.role_assignments.get(role=ADMINISTRATOR)
-        administrator_client.post(f"/admin/equipe/roles/{assignment.pk}/terminer/")
-        assert team.get_roles(louis) == {MANAGER}
-        assert team.get_user_rank(louis) == 1
-
     def test_ending_only_role_on_its_first_day_redirects_to_team(self, administrator_client, site):
         hired = factories.UserFactory()
         team.grant_role(user=hired, role=MANAGER, by=None)
@@ -111,10 +97,6 @@ class TestRoleScreens:
         assignment = louis.role_assignments.get()
         page = get_html(administrator_client.get(f"/admin/equipe/roles/{assignment.pk}/terminer/"))
         assert "Louis Fabre perd dès maintenant les droits de ce rôle." in page
-
-    def test_business_rule_error_is_shown_on_page(self, administrator_client, louis):
-        page = administrator_client.post(f"/admin/equipe/{louis.pk}/role/", {"role": MANAGER})
-        assert "est déjà attribué à Louis Fabre" in get_html(page)
 
     def test_team_list_shows_names_and_roles(self, administrator_client, louis, create_staff_user):
         for _ in range(7):

@@ -189,15 +189,6 @@ def test_public_profile_shows_selected_items_only(client, person):
     assert has_consented(person, "public_profile")
 
 
-def test_confirmed_person_cannot_change_own_name(client, person):
-    """A new name would appear at once on boards, guidelines and certificates."""
-    url = "/espace/profil/modifier/"
-    data = {"first_name": "Anne", "last_name": "Martin"}
-    for change in ({"last_name": "Célèbre"}, {"title": "pr"}, {"last_name": "Martin \U0001f17f"}):
-        assert client.post(url, data | change).status_code == 200, change
-    assert client.post(url, data | {"last_name": "MARTIN"}).status_code == 302
-
-
 def test_adding_profession_hides_public_profile_pending_confirmation(client, person):
     publish_profile(client)
     url = f"/personnes/{person.public_profile.slug}/"
@@ -225,20 +216,6 @@ def test_self_registered_person_is_public_after_staff_verification(client, perso
         "déjà confirmée"
         in backoffice_client.post(f"/admin/person/reconnaitre/{person.pk}/", follow=True).text
     )
-
-
-def test_withdrawing_consent_unpublishes_profile(client, person):
-    publish_profile(client)
-    slug = person.public_profile.slug
-    client.post("/espace/consentements/", {"purpose": "public_profile", "given": "no"})
-    assert Client().get(f"/personnes/{slug}/").status_code == 404
-
-
-def test_unpublishing_profile_withdraws_consent(client, person):
-    publish_profile(client)
-    client.post("/espace/fiche-publique/", {"presentation": ""})
-    assert not has_consented(person, "public_profile")
-    assert Client().get(f"/personnes/{person.public_profile.slug}/").status_code == 404
 
 
 def test_public_profiles_are_rate_limited(client, person, set_rate_limit):

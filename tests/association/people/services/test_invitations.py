@@ -265,3 +265,9 @@ def test_account_joins_only_by_an_address_that_it_alone_has(key):
     UserFactory(email=EMAIL, verified=False)
     with pytest.raises(BusinessRuleError, match="en cours de création"):
         invitations.join_with_account(key=key, user=user, password=CHOSEN)
+
+
+def test_invitation_may_give_roles_that_end_tomorrow(florence):
+    tomorrow = days_from_today(1)
+
+    assert invitations.invite(by=florence, **LEA | {"roles_end_on": tomorrow}).roles_end_on == tomorrow

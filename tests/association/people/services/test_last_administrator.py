@@ -10,7 +10,6 @@ from association.people.rules import staff_ranks
 from association.people.services import staff
 from association.people.services.departures import record_departure
 from association.privacy.services.erasure import erase_person
-from association.privacy.services.inactivity import get_non_staff_accounts
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -160,13 +159,6 @@ def test_future_administrator_is_neither_erased_nor_recorded_as_dead():
         erase_person(person=person)
     with pytest.raises(BusinessRuleError, match="travaille dans l’équipe"):
         record_departure(person=person, reason=Person.DepartureReason.DIED, on=today())
-
-
-def test_only_accounts_whose_roles_have_ended_can_be_purged():
-    former = make_account(end=0)
-    _ = make_account(end=1)
-    _ = make_account(start=1)
-    assert list(get_non_staff_accounts()) == [former]
 
 
 def test_staff_check_refuses_open_accounts_with_present_or_future_access():

@@ -3,6 +3,7 @@
 import pytest
 
 from association.privacy.services.erasure import erase_person, erase_subject, get_erasure_plan
+from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.privacy.table_policies import Erasure
 from tests.association.people.services.helpers import create_staff
@@ -60,3 +61,10 @@ def test_erasure_waits_for_staff_to_leave_and_for_a_warning_to_be_sent(person):
         erase_person(user=create_staff())
     with pytest.raises(BusinessRuleError, match="en cours d’envoi"):
         erase_person(person=person)
+
+
+def test_log_entries_of_other_people_keep_their_values(subject):
+    entry = audit.record(create_row("people.Person"), "wagtail.edit", changes={"notes": ["Cadre", ""]})
+
+    with assert_unchanged(entry):
+        erase_subject(subject)

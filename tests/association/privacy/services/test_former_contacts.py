@@ -150,3 +150,10 @@ def test_contact_with_unsent_warning_is_left_for_next_run():
     warning = create_row("outbox.Message", kind="governance.seat_changed", address=address)
     with assert_unchanged(person, warning):
         assert erase_former_contacts([person]) == 0
+
+
+def test_record_created_or_changed_since_the_cutoff_is_kept(now):
+    old = create_row("people.Person", created_at=now - DAY, updated_at=now - DAY)
+    create_row("people.Person", created_at=now, updated_at=now - DAY)
+    create_row("people.Person", created_at=now - DAY, updated_at=now)
+    assert list(get_former_contacts(now)) == [old]

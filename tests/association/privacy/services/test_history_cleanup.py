@@ -61,10 +61,12 @@ def test_name_leaves_histories_emails_and_redirects_and_current_texts_are_report
 def test_latest_revision_of_a_page_loses_its_former_title(erasure):
     page = Page.objects.get(depth=1).add_child(instance=Page(title="Portrait", draft_title=NAME))
     revision = page.save_revision()
+    content = read_row(revision)["content"]
 
-    clear(erasure)
+    with assert_unchanged(page.add_child(instance=Page(title="Contact")).save_revision()):
+        clear(erasure)
 
-    assert read_row(revision)["content"]["draft_title"] == "[effacé]"
+    assert read_row(revision)["content"] == content | {"draft_title": "[effacé]"}
 
 
 @pytest.mark.parametrize("is_in_use", [False, True])

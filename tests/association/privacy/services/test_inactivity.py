@@ -4,6 +4,7 @@ import pytest
 from dateutil.relativedelta import relativedelta
 from django.utils.formats import date_format
 
+from association.people.models import User
 from association.privacy.models import RetentionPeriod
 from association.privacy.services import inactivity
 from cms.core import audit
@@ -11,6 +12,7 @@ from cms.mail.models import Message
 from cms.privacy.subjects import Subject
 from tests import factories
 from tests.association.privacy.services.factories import DAY, MINUTE, assert_stored, create_row
+from tests.association.row_factories import build_period
 
 
 @pytest.mark.parametrize(("period", "months_before_warning"), [(36, 24), (12, 6)])
@@ -30,13 +32,40 @@ def test_warning_is_sent_once_a_year_before_deletion_or_halfway(now, period, mon
     assert {message.address for message in Message.objects.all()} == {
         user.email for user in (idle, idle_again, never_used)
     }
+    assert set(User.objects.filter(inactivity_warned_at=now)) == {idle, idle_again, never_used}
 
 
 def test_warning_announces_end_of_period_but_gives_at_least_thirty_days(now):
     idle, overdue = (create_row("people.User", last_login=now - days * DAY) for days in (800, 2000))
     inactivity.warn_inactive_accounts()
     for user, deleted_at in ((idle, idle.last_login + relativedelta(years=3)), (overdue, now + 30 * DAY)):
-        assert date_format(deleted_at, "F Y") in Message.objects.get(address=user.email).text
+        text = " ".join(Message.objects.get(address=user.email).text.split())
+        assert date_format(deleted_at, "F Y") in text
+        assert str(user.last_login.year) in text
+
+
+def test_unconfirmed_account_is_kept_if_its_owner_has_asked_for_it_again(now):
+    cutoff = now - 7 * DAY
+    asked_again, asked_earlier, written_to = (
+        create_row("people.User", date_joined=cutoff - DAY) for _ in range(3)
+    )
+    create_row("people.User", date_joined=cutoff)
+    for user, kind, created_at in (
+        (asked_again, "people.confirm_address", cutoff),
+        (asked_earlier, "people.confirm_address", cutoff - MINUTE),
+        (written_to, "outbox.other", now),
+    ):
+        create_row("outbox.Message", kind=kind, address=user.email, created_at=created_at)
+
+    assert set(inactivity.get_unconfirmed_accounts(cutoff)) == {asked_earlier, written_to}
+
+
+def test_only_accounts_whose_roles_have_ended_can_be_purged():
+    former, _, _ = (create_row("people.User") for _ in range(3))
+    for user, days in zip(User.objects.order_by("pk"), ((-9, 0), (-9, 1), (1, None)), strict=True):
+        user.role_assignments.create(role="training_manager", **build_period(*days))
+
+    assert list(inactivity.get_non_staff_accounts()) == [former]
 
 
 class TestAccountDeletion:

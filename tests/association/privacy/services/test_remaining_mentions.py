@@ -14,7 +14,7 @@ from association.privacy.services.remaining_mentions import (
 )
 from cms.core import audit
 from cms.privacy.subjects import Subject
-from tests.association.privacy.services.erasure_helpers import MENTION, NAME
+from tests.association.privacy.services.erasure_helpers import MENTION, NAME, erase_rows
 from tests.association.privacy.services.factories import create_row
 
 ZOE = Subject(names=(("Zoé", "Canari"),))
@@ -141,3 +141,32 @@ def test_results_list_what_staff_must_correct_first_and_never_a_secret_key():
         (Session, 1, [], False),
         (type(invoice), 1, [invoice], True),
     ]
+
+
+@pytest.mark.parametrize(
+    ("recorded", "typed"), [("LEFEVRIER", "Lefèvrier"), ("Etoelle", "ÉTŒLLE"), ("Noel-Lenoel", "Noël Lenoël")]
+)
+def test_unaccented_name_is_erased_and_found_in_accented_text(search_only, recorded, typed):
+    search_only(COLLEGE, "core.AuditEntry")
+    subject = Subject(names=(("HELENE", recorded),))
+    college = create_row(COLLEGE, description=f"Voir Hélène {typed}")
+    audit.record(college, "wagtail.edit", changes={"description": ["", college.description]})
+    assert find_remaining_mentions(subject).keys() == {COLLEGE, "core.AuditEntry"}
+
+    erase_rows("core.AuditEntry", subject)
+
+    assert find_remaining_mentions(subject).keys() == {COLLEGE}
+
+
+def test_full_name_stored_as_a_last_name_is_searched(search_only):
+    search_only(COLLEGE)
+    create_row(COLLEGE, description=MENTION)
+
+    assert COLLEGE in find_remaining_mentions(Subject(names=(("", "Zoé Canari"),)))
+
+
+def test_numbers_and_choices_are_not_searched(search_only):
+    search_only("people.Person")
+    create_row("people.Person", pk=9_876_543, to_confirm="identity")
+
+    assert find_remaining_mentions(Subject(names=(("", "Identity"),)), ("9876543",)) == {}

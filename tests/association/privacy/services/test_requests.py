@@ -7,6 +7,7 @@ from association.people.models import Person, User
 from association.privacy.models import ErasureRequest
 from association.privacy.services import requests
 from cms.core.errors import BusinessRuleError
+from cms.mail import services as outbox
 from cms.privacy.table_policies import Erasure
 from tests.association.people.services.helpers import create_staff, reload
 from tests.association.privacy.services.erasure_helpers import EMAIL, MENTION, OTHER_EMAIL
@@ -163,3 +164,12 @@ def test_outcome_is_grouped_by_effect_without_the_tables_removed_since():
         Erasure.DELETE: [("people.User", 1)],
         Erasure.KEEP: [("finance.Invoice", 2)],
     }
+
+
+def test_notice_of_an_erasure_cannot_be_cancelled(person, user, search_only):
+    search_only()
+    with record_effects() as effects:
+        requests.grant_request(request=store_request(person, user), by=create_row("people.User"))
+
+    with pytest.raises(BusinessRuleError, match="alerte de sécurité"):
+        outbox.cancel(message=effects.messages[0], user=None)

@@ -6,11 +6,13 @@ from django.contrib.contenttypes.models import ContentType
 
 from association.organisations.models import Organisation
 from association.people.models import PersonEmail
+from association.privacy.services.former_identifiers import add_former_identifiers
 from association.privacy.services.subjects import (
     build_self_service_subject,
     build_subject,
     get_linked_subjects,
 )
+from cms.core import audit
 from cms.privacy.subjects import Subject
 from tests import factories
 from tests.association.privacy.services.factories import create_row
@@ -103,3 +105,21 @@ def test_only_closed_unlinked_accounts_of_merged_records_are_erased_too():
     signed_in = Subject(person.pk, is_self_service=True)
     assert get_linked_subjects(subject) == [subject, Subject(user_id=closed.pk)]
     assert get_linked_subjects(signed_in) == [signed_in]
+
+
+def test_address_of_a_superuser_is_not_that_of_a_record_without_account():
+    factories.UserFactory(email=EMAIL, is_superuser=True)
+    assert build_subject(person=make_person()).emails == ()
+
+
+def test_given_person_and_account_are_kept_although_they_are_not_linked():
+    person, other = (factories.create_person(user=create_row("people.User")) for _ in range(2))
+    subject = build_subject(person=person, user=other.user)
+    assert (subject.person_id, subject.user_id) == (person.pk, other.user_id)
+
+
+def test_self_entered_rpps_number_is_searched_but_erases_nothing():
+    person = factories.create_person(user=factories.UserFactory(), rpps="10003456786")
+    audit.record(person, "people.edit_own_profile", user=person.user, data={"fields": ["rpps"]})
+    subject = build_subject(person=person)
+    assert (subject.rpps, add_former_identifiers(subject).rpps) == ("", "10003456786")
