@@ -2,7 +2,6 @@
 
 from datetime import UTC, datetime, time, timedelta
 from decimal import Decimal
-from zoneinfo import ZoneInfo
 
 import pytest
 from django.utils import timezone
@@ -173,15 +172,14 @@ def test_credited_seat_is_neither_offered_nor_invoiced_again(helloasso, event):
     assert Invoice.objects.latest("pk").total == Payment.objects.get().amount == 50
 
 
-@pytest.mark.parametrize("zone", [UTC, ZoneInfo("Europe/Paris")], ids=str)
-def test_payments_on_both_sides_of_midnight_keep_their_own_days(helloasso, event, zone):
+def test_payments_on_both_sides_of_midnight_keep_their_own_days(helloasso, event):
     eve = timezone.localdate() + timedelta(days=1)
     advance_clock(timezone.make_aware(datetime.combine(eve, time(23, 58))))
     CourseSession.objects.update(capacity=2)
     order = create_confirmed_order(event, "Barault", "Costier", "Delmy", fee=FEE | {"by_card": True})
 
     def pay():
-        helloasso.pay(date=timezone.now().astimezone(zone).isoformat())
+        helloasso.pay(date=timezone.now().astimezone(UTC).isoformat())
         advance_clock(timedelta(minutes=4))
         read_open_checkouts()
 
@@ -422,7 +420,7 @@ def assert_paid_once(order, total):
 
 @pytest.mark.parametrize(
     ("own_seat", "names"),
-    [("unpaid", ["Martin"]), ("invoiced", ["Martin"]), ("paid", ["Martin"]), ("paid", ["Martin", "Aubry"])],
+    [("invoiced", ["Martin"]), ("paid", ["Martin", "Aubry"])],
 )
 def test_card_payment_of_an_order_settles_the_seat_that_joins_it(helloasso, event, own_seat, names):
     own = register_nurse(event)

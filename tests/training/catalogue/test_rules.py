@@ -119,3 +119,11 @@ def test_programme_as_text_keeps_paragraphs_and_items():
 
 def test_seats_are_shown_out_of_the_capacity_if_there_is_one():
     assert (rules.format_seats(12, 20).split(), rules.format_seats(12, None)) == (["12", "/", "20"], "12")
+
+
+def test_full_session_still_accepts_registrations():
+    assert {status for status in SessionStatus if status.accepts_registrations} == {
+        "open",
+        "few_places",
+        "full",
+    }

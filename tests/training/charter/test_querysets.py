@@ -3,11 +3,12 @@
 from datetime import timedelta
 
 import pytest
+from django.utils import timezone
 
 from association.people.models import InterestDeclaration
 from cms.core.dated import today
 from tests.training import factories as training_factories
-from training.charter.models import CharterText, Funder, IndependenceThresholds, LegalFigure
+from training.charter.models import CharterText, Funder, FundingCharter, IndependenceThresholds, LegalFigure
 from training.charter.public import DeclareInterestsView
 
 pytestmark = pytest.mark.django_db
@@ -63,3 +64,14 @@ def test_link_shows_only_declarations_made_under_the_address_it_was_sent_to():
     assert list(view.get_accessible_declarations()) == [InterestDeclaration.objects.get()]
     view.interest.email = "autre@exemple.invalid"
     assert not view.get_accessible_declarations()
+
+
+def test_public_register_has_a_charter_only_in_a_public_state_and_once_published():
+    charter = training_factories.create_published_course().charters.get()
+    for state, published_at, is_listed in (
+        ("closed", timezone.now(), True),
+        ("closed", None, False),
+        ("signed", timezone.now(), False),
+    ):
+        FundingCharter.objects.update(state=state, published_at=published_at)
+        assert FundingCharter.objects.in_public_register().contains(charter) == is_listed

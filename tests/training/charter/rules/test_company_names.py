@@ -46,10 +46,11 @@ def test_companies_are_found_in_text(text, expected):
         ("Autre nom", SIRET, "Roche"),
         ("Clinique de la Roche", "", ""),
         ("Pfizer France", "", "Pfizer"),
+        ("Fictiva SAS", "", COMPANY),
     ],
 )
 def test_employer_is_a_company_by_whole_name_or_siren(name, siret, expected):
-    assert identify_employer(name, siret, {"Roche": SIRET[:9]}) == expected
+    assert identify_employer(name, siret, {"Roche": SIRET[:9], COMPANY: None}) == expected
 
 
 def test_name_loses_its_generic_words_unless_it_has_no_other():
@@ -58,3 +59,9 @@ def test_name_loses_its_generic_words_unless_it_has_no_other():
 
 def test_known_company_has_its_usual_name():
     assert [get_usual_name(name) for name in ("Merck Sharp & Dohme SAS", COMPANY)] == ["MSD", COMPANY]
+
+
+@pytest.fixture(autouse=True)
+def _names_are_not_remembered():
+    for function in (get_short_name, get_usual_name):
+        function.cache_clear()

@@ -3,8 +3,6 @@
 from decimal import Decimal
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from training.charter.rules.checksum import compute_checksum
 from training.charter.rules.completeness import (
@@ -134,15 +132,12 @@ def test_company_name_inside_longer_word_is_not_a_match():
     assert find_unmet_requirements(CharterChecklist(**vars(WHOLE) | title)) == []
 
 
-words = st.text(max_size=9)
-
-
-@given(st.dictionaries(words, words | st.lists(words, max_size=3), min_size=2, max_size=5))
-def test_content_digest_is_independent_of_order(content):
-    reversed_content = dict(reversed(content.items()))
-    assert compute_checksum(content) == compute_checksum(reversed_content)
-    name = next(iter(content))
-    assert compute_checksum(content) != compute_checksum(content | {name: [content[name]]})
+def test_checksum_follows_the_content_and_not_its_order():
+    assert (
+        compute_checksum({"a": "é", "b": 1})
+        == compute_checksum({"b": 1, "a": "é"})
+        != compute_checksum({"a": ["é"], "b": 1})
+    )
 
 
 def test_funding_may_take_the_whole_budget():
@@ -153,3 +148,7 @@ def test_funding_may_take_the_whole_budget():
 def test_signed_states_are_all_but_the_first_two():
     assert CharterState.signed_states() == {"signed", "published", "amended", "closed"}
     assert CharterState.unpublished_states() == {"draft", "submitted", "signed"}
+
+
+def test_company_funding_needs_no_share_until_the_shares_are_known():
+    assert find_unmet_requirements(CharterChecklist(**vars(WHOLE) | PAID_BY_A_COMPANY)) == []

@@ -7,7 +7,7 @@ from training.registration.rules.connection_names import find_similar_people, ge
 
 PEOPLE = {
     name: Person(first_name=name.partition(" ")[0], last_name=name.partition(" ")[2])
-    for name in ("Anne Martin", "Paul Martin", "Zoé Le Roy", "Yan Li")
+    for name in ("Anne Martin", "Paul Martin", "Zoé Le Roy", "Yan Li", "Eva Petit Durand")
 }
 
 
@@ -15,7 +15,9 @@ PEOPLE = {
     ("displayed", "names"),
     [
         ("Dr Martni", ["Anne Martin", "Paul Martin"]),
-        ("pmartin Paul", ["Paul Martin"]),
+        ("visiomartin Paul", ["Paul Martin"]),
+        ("visiomartin CHU", ["Anne Martin", "Paul Martin"]),
+        ("Dr Durand", ["Eva Petit Durand"]),
         ("iPhone de Anne", ["Anne Martin"]),
         ("Anne Roy", ["Zoé Le Roy"]),
         ("Mme Li", ["Yan Li"]),

@@ -48,7 +48,9 @@ def test_timestamp_is_read_in_each_format(text, expected):
     assert f"{parse_timestamps([text], DAY, UTC).moments[text]:%F %T}" == expected
 
 
-@pytest.mark.parametrize("text", ["29/01/1999 9:05", "29/01/2100 9:05", "9:05", "29/01/27 9:05".ljust(51)])
+@pytest.mark.parametrize(
+    "text", ["29/01/1999 9:05", "29/01/2100 9:05", "9:05", "29 janvier 9:05", "29/01/27 9:05".ljust(51)]
+)
 def test_implausible_timestamp_is_refused(text):
     with pytest.raises(UnreadableReportError, match="illisible"):
         parse_timestamps([text], DAY, UTC)
@@ -75,6 +77,7 @@ def test_table_without_people_or_without_minutes_is_refused(headings):
         ("Participant;Prénom;Minutes", "Anne Roux;Anne;10", "Anne Roux", ""),
         ("Participant;Nom;Minutes", "Anne Roux;Roux;10", "Anne Roux", ""),
         ("Nom;Prénom;Minutes", "Roux;Anne;10", "Anne Roux", ""),
+        ("Nom;Minutes", "Nom 1;10 minutes", "Nom 1", ""),
         ("Nom;Minutes", "1. Anne;10", "1. Anne", ""),
         (
             "Sujet;E-mail;Minutes;Nom d’origine;E-mail;Minutes",
@@ -109,3 +112,22 @@ def test_missing_duration_or_departure_is_worked_out_from_the_rest():
         "Noé;;;50",
     )
     assert spans == [(10, 40, 30), (20, 80, 60), (30, 30, 0), (10, 70, 50)]
+
+
+def test_each_section_of_teams_replaces_the_previous_one_but_a_subtitle_does_not():
+    report = parse(
+        "2. Participants",
+        "Nom;Minutes",
+        "Anne;30",
+        "3. Activités",
+        "Nom;Minutes",
+        "Anne;10",
+        "Invités",
+        "Anne;20",
+    )
+    assert [line.minutes for line in report.lines] == [10, 20]
+
+
+def test_only_a_full_date_in_a_column_of_its_own_is_a_timestamp():
+    [line] = parse("Nom;Minutes;Note", "29/1/27 9:00;10;salle 2 9:00").lines
+    assert line.timestamps == ()

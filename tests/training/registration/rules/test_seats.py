@@ -51,3 +51,9 @@ def test_seat_given_over_the_limits_leaves_none_free():
     free = FreeSeats(total=0, by_ticket={1: 0})
     free.take(1)
     assert (free.total, free.by_ticket) == (0, {1: 0})
+
+
+def test_seat_without_a_ticket_is_taken_from_the_usual_one():
+    free = FreeSeats(total=None, by_ticket={1: 2}, usual_ticket=1)
+    free.take(None)
+    assert free.by_ticket == {1: 1}
