@@ -8,7 +8,6 @@ from django.urls import reverse
 from cms.core.modules import Module
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import extract_link, get_emails_to
-from tests.training import factories as training_factories
 from tests.training.billing.helpers import create_employer, register_employees
 from tests.training.registration.helpers import create_professional, register_people
 from training.billing.backoffice.detail_sections import get_billing_statuses, get_fee_section
@@ -34,14 +33,6 @@ def test_own_pages_show_the_agreed_price(session, client):
         reverse("espace_registration", args=[registration.pk]),
     ):
         assert "<dd>180&nbsp;€</dd>" in client.get(url).text
-
-
-def test_seat_free_of_charge_at_sign_up_stays_free(site, client):
-    register_people(
-        training_factories.create_session(training_factories.create_published_course()), create_professional()
-    )
-    Course.objects.update(price=450)
-    assert "<dd>Gratuit</dd>" in client.get(extract_link(get_last_email(), "/inscription/")).text
 
 
 def test_offer_and_confirmation_emails_state_the_price_of_the_sign_up(session):

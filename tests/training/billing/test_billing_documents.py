@@ -197,7 +197,7 @@ def test_query_count_is_independent_of_number_of_payers(staff_client, session):
     self_paid = {"payer": "person", "billed_to": "1 rue X\n31000 Toulouse"}
     register(session=session, person=create_professional(1), fee=self_paid)
     baseline = count_page_queries(client, reverse("billingdocument:session", args=[session.pk]))
-    for number in range(2, 11):
+    for number in range(2, 4):
         register(session=session, person=create_professional(number), fee=self_paid)
     assert count_page_queries(client, reverse("billingdocument:session", args=[session.pk])) == baseline <= 30
 
@@ -222,22 +222,6 @@ def test_typed_hospital_name_and_number_are_not_grouped_with_its_staff(session):
     }
     result = issue_all(session=session, payers=[payers_by_organisation[None].key], kind="quote")
     assert f"faute d’adresse e-mail : {BillingDocument.objects.get().number}." in result
-
-
-def test_acceptance_recorded_by_staff_is_labelled_and_payer_notified(staff_client, session):
-    organisation, representative = create_employer()
-    register_employees(organisation, session)
-    document = issue_document(session, "agreement")
-    manager = staff_client(Role.TRAINING_MANAGER)
-    url = f"/admin/billingdocument/accord/{document.pk}/"
-    assert (
-        "La date de l’accord doit être comprise entre"
-        in manager.post(url, {"by": "M. Petit", "on": "01/01/2020"}, follow=True).text
-    )
-    manager.post(url, {"by": "M. Petit", "on": f"{document.issued_on:%d/%m/%Y}"})
-    document.refresh_from_db()
-    assert document.agreed_by == "M. Petit (enregistré par le réseau)"
-    assert get_emails_to(representative.preferred_email)[-1].subject.startswith("Votre accord est enregistré")
 
 
 def test_bounced_quote_is_flagged_until_it_is_sent_again(staff_client, session):

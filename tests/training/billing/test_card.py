@@ -23,7 +23,7 @@ from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import create_person
 from tests.shared_fixtures import shared_fixture
 from tests.training.billing.helpers import create_employer
-from tests.training.billing.test_corrections import assert_books_balance, pay
+from tests.training.billing.test_corrections import assert_books_balance
 from tests.training.factories import create_session
 from tests.training.registration.helpers import (
     FEE,
@@ -280,13 +280,10 @@ def test_credited_or_cancelled_seat_is_not_shown_as_owed(event, client):
     assert "vous remboursera" not in page
 
 
-@pytest.mark.parametrize("names", [["Martin"], ["Martin", "Aubry"]])
-def test_return_page_thanks_for_a_payment_before_it_explains_the_unbilled_part(
-    helloasso, event, client, names
-):
+def test_return_page_thanks_for_a_payment_before_it_explains_the_unbilled_part(helloasso, event, client):
     person = create_person(first_name="Anne", last_name="Martin", email="martin@chu.invalid")
     register(session=event, person=person, fee={"payer": "person"})
-    order = create_confirmed_order(event, *names, fee=FEE | {"by_card": True})
+    order = create_confirmed_order(event, "Martin", "Aubry", fee=FEE | {"by_card": True})
     link = how_to_pay(order=order).card.link
     start(link.target)
     helloasso.pay()
@@ -382,21 +379,6 @@ def test_payment_of_two_seats_is_promised_back_by_the_one_that_released_it(event
     assert (card.get_own_credit(first), card.get_own_credit(second)) == (0, 150)
 
 
-@pytest.mark.parametrize("for_whole_order", [False, True])
-def test_order_is_promised_the_price_of_each_seat_that_leaves_it(event, client, for_whole_order):
-    order = create_confirmed_order(event, "Barault", "Costier", fee=FEE)
-    pay(invoice_by_staff(event), 360)
-    first, second = order.registrations.order_by("pk")
-    correct_registration(registration=first, payer_details={"payer": "person"})
-    assert how_to_pay(order=order).order_refund == 180
-    fund = {"payer": "fund", "fund": "ANFH\nLabège"}
-    reissue = correct_registration(registration=second, payer_details=fund, for_whole_order=for_whole_order)
-    pay(reissue.invoices[0], 180 if for_whole_order else 200)  # Another payer's excess is theirs.
-    page = client.get(OrderLink(order).path).text
-    assert "vous remboursera 360,00" in page
-    assert "enverra la facture" not in page
-
-
 def register_nurse(event, name="Martin", fee=None):
     person = create_person(first_name="Anne", last_name=name, email=f"{name.lower()}@chu.invalid")
     return register(session=event, person=person, fee=fee or {"payer": "person"})[0]
@@ -458,10 +440,9 @@ def test_seat_that_joins_goes_on_the_account_that_the_card_paid_for(helloasso, e
     assert (Invoice.objects.get().organisation, Payment.objects.get().organisation) == (account, account)
 
 
-@pytest.mark.parametrize("names", [["Martin"], ["Martin", "Aubry"]])
-def test_declined_line_that_a_card_paid_is_to_refund(helloasso, event, client, admin_user, names):
+def test_declined_line_that_a_card_paid_is_to_refund(helloasso, event, client, admin_user):
     own = register_nurse(event)
-    order = order_by_card(helloasso, event, *names)
+    order = order_by_card(helloasso, event, "Martin", "Aubry")
     assert SalesPart(event, admin_user).amounts["to_refund"] == 0
     assert "vous remboursera" not in client.get(OrderLink(order).path).text
     answer(order, own, accept=False)

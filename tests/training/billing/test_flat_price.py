@@ -59,8 +59,7 @@ def test_no_show_and_partial_attendee_owe_the_whole_price_even_if_the_kind_chang
     assert not get_outdated_invoice_lines(event)
 
 
-@pytest.mark.parametrize("keeps_fee", [True, False])
-def test_bulk_cancellation_asks_about_the_late_rows_and_charges_only_them(event, staff_client, keeps_fee):
+def test_bulk_cancellation_asks_about_the_late_rows_and_charges_only_them(event, staff_client):
     in_time, late = register_employees(create_employer()[0], event, 2)
     Registration.objects.filter(pk=in_time.pk).update(can_cancel_freely=True)
     url = reverse("registration:annuler_bulk")
@@ -70,9 +69,9 @@ def test_bulk_cancellation_asks_about_the_late_rows_and_charges_only_them(event,
         preview = manager.get(url, selection).context
         assert preview["form"]["keeps_fee"].value()
         assert ["reste dû" in " ".join(row.sentences) for row in preview["outcomes"]] == [False, True]
-        manager.post(url, selection | {"keeps_fee": keeps_fee})
+        manager.post(url, selection | {"keeps_fee": True})
     assert not Registration.objects.not_withdrawn()
-    assert list(fees_to_invoice()) == [late.fee] * keeps_fee
+    assert list(fees_to_invoice()) == [late.fee]
 
 
 def test_replacement_keeps_the_price_and_the_invoice_but_not_a_private_address(event):

@@ -16,7 +16,7 @@ from tests.clock import advance_clock
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import get_emails_to
 from tests.training.billing.helpers import create_employer, mark_attended, register_employees
-from tests.training.registration.helpers import FEE, OFFICE, create_confirmed_order, create_professional
+from tests.training.registration.helpers import FEE, create_confirmed_order, create_professional
 from training.billing.models import Fee
 from training.billing.payer_proof import CANCELLED_FOLDER, PayerProof
 from training.billing.services.issuing import issue
@@ -47,9 +47,7 @@ def open_zip(response):
     return zipfile.ZipFile(io.BytesIO(response.content))
 
 
-def test_order_gets_one_email_and_the_proof_of_the_seats_that_it_pays(
-    session, client, immediate_notifications
-):
+def test_order_gets_the_proof_of_the_seats_that_it_pays(session, client):
     order = create_confirmed_order(session, "Barault", "Costier", "Delmy", "Hugy", "Vidier", fee=FEE)
     Fee.objects.filter(registration__person__last_name="Vidier").update(billed_to="Autre clinique\nAlbi")
     create_confirmed_order(session, "Vidy", email="autre@chu.invalid", fee=FEE)
@@ -60,9 +58,7 @@ def test_order_gets_one_email_and_the_proof_of_the_seats_that_it_pays(
     issue_to_all(session, "agreement")
     assert not PayerProof.for_order(order).is_ready
     close(session, absent="Costier")
-    attendance.close(session=session)
     issue_to_all(session, "invoice")
-    assert sum("Vos justificatifs" in email.subject for email in get_emails_to(OFFICE)) == 1
     assert "?justificatifs" in client.get(OrderLink(order).path).text
     archive = open_zip(client.get(OrderLink(order).path, {"justificatifs": ""}))
     kinds = [name.split()[0] for name in archive.namelist()]

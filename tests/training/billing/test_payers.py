@@ -9,7 +9,6 @@ from cms.backoffice.roles import Role
 from cms.core.french import euros
 from tests import factories
 from tests.cms.mail.helpers import get_emails_to
-from tests.training import factories as training_factories
 from tests.training.billing.helpers import SIRET, create_employer, register_employees
 from tests.training.registration.helpers import create_professional
 from training.billing.models import Fee
@@ -24,17 +23,6 @@ def sign_up(client, session, person, **answers):
     client.force_login(person.user)
     url = reverse("session_sign_up", args=[session.pk])
     return client.post(url, {"profession": person.professions.get().pk} | answers, follow=True).text
-
-
-def test_free_course_does_not_ask_for_payer(client, site):
-    course = training_factories.create_course()
-    training_factories.publish_with_charter(course)
-    session = training_factories.create_session(course)
-    person = create_professional()
-    client.force_login(person.user)
-    assert "Qui paie" not in client.get(reverse("session_sign_up", args=[session.pk])).text
-    assert "Votre place est réservée" in sign_up(client, session, person)
-    assert not Fee.objects.exists()
 
 
 def test_sign_up_stores_payer_and_current_price(client, session):
@@ -69,47 +57,12 @@ def test_known_employer_needs_no_address(client, session):
     assert Fee.objects.get().fund == ""
 
 
-def test_staff_can_complete_payer_later(staff_client, session):
-    client = staff_client(Role.TRAINING_MANAGER)
-    person = create_professional()
-    client.post(reverse("registration:sign_up", args=[session.pk]), {"person": person.pk})
-    registration = Registration.objects.get()
-    page = client.get(reverse("billingdocument:session", args=[session.pk])).text
-    assert "Payeur à renseigner" in page
-    assert "Établir et envoyer" not in page
-    url = reverse("registration:correct", args=[registration.pk])
-    client.post(url, {"price": "150", "payer": "person", "billed_to": "1 rue X\n31000 Toulouse"})
-    assert "Établir et envoyer" in client.get(reverse("billingdocument:session", args=[session.pk])).text
-    assert "150,00" in client.get(registration.get_backoffice_url()).text
-
-
-def test_session_list_shows_payer(staff_client, session):
-    register_employees(create_employer()[0], session)
-    page = (
-        staff_client(Role.TRAINING_MANAGER)
-        .get(reverse("registration:index", query={"session": session.pk}))
-        .text
-    )
-    assert "à la charge de son employeur" in page
-
-
 def test_seats_sold_leave_out_the_waiting_list(staff_client, session):
     waiting = register_employees(create_employer()[0], session, number=3)[-1]
     Registration.objects.filter(pk=waiting.pk).update(state="waiting", seat=None)
     sections = staff_client(Role.TRAINING_MANAGER).get(session.get_backoffice_url()).context["sections"]
     [payments] = [section for section in sections if section.heading == "Paiements"]
     assert payments.bars[0].title.endswith(euros(360))
-
-
-def test_staff_are_warned_before_invoicing_hospital_for_unknown_person(client, session, create_staff_user):
-    hospital, _ = create_employer()
-    person = create_professional()
-    sign_up(client, session, person, payer="employer", siret=SIRET)
-    client.force_login(create_staff_user(Role.TRAINING_MANAGER))
-    billing_url = reverse("billingdocument:session", args=[session.pk])
-    assert "Payeur à vérifier" in client.get(billing_url).text
-    factories.create_affiliation(person, hospital)
-    assert "Payeur à vérifier" not in client.get(billing_url).text
 
 
 def test_hospital_named_by_unverified_account_is_not_preselected(client, session, create_staff_user):

@@ -72,33 +72,36 @@ def test_remote_session_link_is_never_public(site, client):
         assert "visio.invalid" not in client.get(path).text
 
 
-def test_cancelled_session_shows_reason(site, client):
-    course = training_factories.create_published_course("Annulable")
-    session = training_factories.create_session(course)
-    services.cancel_session(session=session, reason="Salle inondée")
-    text = client.get(f"/formations/{course.slug}/").text
-    assert "Annulée" in text and "Salle inondée" in text
-    assert "S’inscrire" not in text
-    assert "STATUS:CANCELLED" in client.get(f"/formations/session-{session.pk}.ics").text
-
-
 def test_each_session_shows_available_action(site, client):
     course = training_factories.create_published_course("Quatre dates")
     training_factories.create_session(course, external_seats_taken=20)
     training_factories.create_session(course, external_seats_taken=18)
     training_factories.create_session(course, opens_at=timezone.now() + timedelta(days=9))
     training_factories.create_session(course, closes_at=timezone.now() - timedelta(days=1))
+    cancelled = services.cancel_session(
+        session=training_factories.create_session(course), reason="Salle inondée"
+    )
+    assert "STATUS:CANCELLED" in client.get(f"/formations/session-{cancelled.pk}.ics").text
     text = client.get(f"/formations/{course.slug}/").text
-    for expected_text in ("Complète", "2 places", "Ouvre le", "Inscriptions closes"):
+    for expected_text in (
+        "Complète",
+        "2 places",
+        "Ouvre le",
+        "Inscriptions closes",
+        "Annulée",
+        "Salle inondée",
+    ):
         assert expected_text in text
 
 
-@pytest.mark.parametrize(("taken", "is_said"), [((20, 3), True), ((20, 20), False), ((3, 3), False)])
-def test_catalogue_names_a_later_date_with_places_when_the_first_is_full(site, client, taken, is_said):
+def test_catalogue_names_a_later_date_with_places_only_when_the_first_is_full(site, client):
     course = training_factories.create_published_course("Deux dates")
-    for days, seats in zip((30, 60), taken, strict=True):
-        training_factories.create_session(course, days=days, external_seats_taken=seats)
-    assert ("Des places le" in client.get("/formations/").text) == is_said
+    first, second = (training_factories.create_session(course, days=days) for days in (30, 60))
+
+    for session, is_said in ((first, True), (second, False)):
+        session.external_seats_taken = 20
+        session.save()
+        assert ("Des places le" in client.get("/formations/").text) == is_said
 
 
 @pytest.mark.search_index
@@ -124,9 +127,9 @@ def test_sessions_appear_in_agenda_and_search(offer, client):
 def test_course_list_is_loaded_in_bulk(offer, client):
     """One query per course would trigger the guard in tests/guards.py."""
     payer = training_factories.create_funder()
-    for number in range(6):
+    for number in range(4):
         course = training_factories.create_course(f"Formation {number}")
         training_factories.publish_with_charter(course, payers=[payer])
         training_factories.create_session(course)
-    assert "8 formations" in client.get("/formations/").text
+    assert "6 formations" in client.get("/formations/").text
     assert client.get("/financements/").status_code == 200

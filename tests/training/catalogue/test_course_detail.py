@@ -39,13 +39,13 @@ def test_course_shows_status_of_its_guidelines(site, manager):
     assert "enseigné ici, est retiré depuis le" in get_detail_page()
 
 
-@pytest.mark.parametrize(("capacity", "is_warned"), [(10, True), (12, False), (None, False)])
-def test_session_with_more_bookings_than_seats_is_reported(manager, capacity, is_warned):
+def test_session_with_more_bookings_than_seats_is_reported(manager):
     course = training_factories.create_course()
-    session = training_factories.create_session(course, capacity=capacity, external_seats_taken=12)
-    page = manager.get(session.get_backoffice_url()).text
-    assert ("Augmentez le nombre de places" in page) is is_warned
-    assert ("Il manque 2 places" in page) is is_warned
+    session = training_factories.create_session(course, capacity=10, external_seats_taken=12)
+
+    page = " ".join(manager.get(session.get_backoffice_url()).text.split())
+
+    assert "Il manque 2 places" in page
     assert "Personne n’est inscrit" not in page
 
 

@@ -17,6 +17,7 @@ from cms.mail.models import Message
 from cms.site.pages.agenda import AgendaQuery
 from cms.site.pages.files.access import has_public_use
 from tests.public_site import create_image
+from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, move_to_past, register_people
 from training.catalogue.agenda_source import get_session_entries
@@ -40,7 +41,7 @@ pytestmark = pytest.mark.django_db
 PDF = b"%PDF-1.4\n%%EOF\n"
 
 
-@pytest.fixture
+@shared_fixture
 def congress(site):
     """The session of a published event."""
     course = training_factories.create_published_course("Congrès", kind="event", price=80)

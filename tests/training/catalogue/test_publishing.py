@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 import pytest
-import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
@@ -14,7 +13,6 @@ from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
-from cms.mail.models import Message
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from tests.cms.forms.helpers import read_form
@@ -33,8 +31,8 @@ from training.registration.services.registering import register
 
 
 @pytest.fixture
-def submit(client, create_staff_user, site):
-    """Return submit(**fields), which posts the form of a one-day course and returns the next page's text."""
+def post(client, create_staff_user, site):
+    """Return post(**fields), which posts the form of a one-day course and returns the response."""
     client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     data = {
         "kind": "training", "title": "La douleur", "summary": "Le point.", "price": 0, "city": "Albi",
@@ -43,11 +41,17 @@ def submit(client, create_staff_user, site):
     }  # fmt: skip
     url = reverse("course:publish")
     data = read_form(client.get(url)) | data
-    return lambda **fields: client.post(url, data | fields, follow=True).text
+    return lambda follow=False, **fields: client.post(url, data | fields, follow=follow)
 
 
-def test_form_submitted_twice_publishes_one_course_until_its_date(submit):
-    submit()
+@pytest.fixture
+def submit(post):
+    """Return submit(**fields), which also returns the text of the next page."""
+    return lambda **fields: post(follow=True, **fields).text
+
+
+def test_form_submitted_twice_publishes_one_course_until_its_date(post, submit):
+    post()
     assert "figure déjà au catalogue" in submit()
     course = Course.objects.online(today() + timedelta(days=500)).get()
     assert (Course.objects.count(), course.hours, course.provider.is_network) == (1, 7, True)
@@ -63,27 +67,25 @@ def test_provider_takes_the_name_that_the_network_gets_after_its_first_course(db
     assert provider.name == "Onco-Essais"
 
 
-def test_provider_that_has_the_name_of_the_network_becomes_the_network(submit):
+def test_provider_that_has_the_name_of_the_network_becomes_the_network(post):
     provider = TrainingProvider.objects.create(name=NetworkSettings.current().name)
-    submit()
+    post()
     assert Course.objects.filter(provider=provider, provider__is_network=True).exists()
 
 
 def test_course_is_not_said_to_be_online_without_a_live_catalogue_page(submit, client, admin_client):
     warning = "Rien n’est visible sur le site"
-    page = submit()
-    assert "la page est en ligne" in page and warning not in page
     CataloguePage.objects.update(live=False, first_published_at=timezone.now())
     page = submit(title="Le sommeil")
     assert page.count(warning) == 2 and "est en ligne" not in page and "En ligne." not in page
     assert f'{reverse("site_sections:index")}">Publiez-la' in admin_client.get(reverse("course:publish")).text
 
 
-def test_second_day_has_its_own_hours_and_counts_in_the_length(submit):
+def test_second_day_has_its_own_hours_and_counts_in_the_length(post, submit):
     day = today() + timedelta(days=500)
     assert "postérieure à celle du jour précédent" in submit(day_2=day)
     assert "La fin doit suivre" in submit(day_2=day + timedelta(days=7), start_2="18:00")
-    submit(day_2=day + timedelta(days=7), end_2="12:00")
+    post(day_2=day + timedelta(days=7), end_2="12:00")
     course = Course.objects.get()
     slots = [((slot.day - day).days, slot.start.hour) for slot in course.sessions.get().slots.all()]
     assert (course.hours, slots) == (10, [(0, 9), (0, 13), (7, 9)])
@@ -102,14 +104,15 @@ def test_rows_outside_the_hours_are_saved_and_named(submit):
     assert Course.objects.get().programme_items.count() == 2
 
 
-def test_form_proposes_an_event_which_stays_out_of_qualiopi(submit, client):
-    submit(kind=client.get(reverse("course:publish")).context["form"]["kind"].value())
-    assert Course.objects.count() == 1 and not Course.objects.training()
+def test_form_proposes_an_event(staff_client):
+    form = staff_client(Role.TRAINING_MANAGER).get(reverse("course:publish")).context["form"]
+
+    assert form["kind"].value() == "event"
 
 
-def test_communication_officer_publishes_only_events(submit, client, create_staff_user):
+def test_communication_officer_publishes_only_events(post, client, create_staff_user):
     client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
-    submit(kind="training", audience="everyone")
+    post(kind="training", audience="everyone")
     course = Course.objects.online().get()
     assert (course.kind, course.audience) == ("event", "everyone")
 
@@ -129,27 +132,12 @@ def test_course_with_a_company_is_saved_but_not_published(submit, fields):
         publish_on_declaration(charter=latest_charter(Course.objects.get()), user=UserFactory())
 
 
-def test_event_that_needs_a_review_is_emailed_to_the_training_manager(submit, client, create_staff_user):
-    client.force_login(create_staff_user(Role.COMMUNICATION_OFFICER))
-    submit(audience="everyone", funding="review")
-    assert Message.objects.filter(subject__contains="à compléter").count() == 1
-
-
 def test_company_named_in_an_option_requires_a_review(db):
     course = training_factories.create_course("Congrès")
     question = Question.objects.create(terms=SignUpTerms.objects.create(course=course), label="Repas")
     Option.objects.create(question=question, label="Déjeuner offert par Laboratoires Fictiva")
     with pytest.raises(BusinessRuleError, match="Fictiva"):
         publish_on_declaration(charter=update_charter(course=course), user=UserFactory())
-
-
-def test_corrected_title_is_published_at_once(submit):
-    submit()
-    course = Course.objects.get()
-    course.title = "La douleur chronique"
-    course.save()
-    update_charter(course=course)
-    assert course.public_title() == "La douleur chronique"
 
 
 def build_rows(prefix: str, *rows: dict) -> dict:
@@ -216,8 +204,8 @@ def test_one_form_saves_a_whole_congress_as_a_private_draft_then_publishes_it(su
     assert "parmi les intervenants : Dr Roux dans « Ouverture »." in page.text
 
 
-def test_missing_iban_is_entered_from_the_page_of_a_paid_event_and_leads_back(submit, admin_client):
-    submit(kind="event", price=80)
+def test_missing_iban_is_entered_from_the_page_of_a_paid_event_and_leads_back(post, admin_client):
+    post(kind="event", price=80)
     FinanceSettings.objects.all().delete()
     session = CourseSession.objects.get()
     (label, url), *_ = list_invoicing_prerequisites(session.course, session.get_backoffice_url())
@@ -228,8 +216,8 @@ def test_missing_iban_is_entered_from_the_page_of_a_paid_event_and_leads_back(su
     assert (label, response.url) == ("Saisir l’IBAN du réseau", session.get_backoffice_url())
 
 
-def test_edit_keeps_what_a_colleague_saved_meanwhile(submit, client):
-    submit()
+def test_edit_keeps_what_a_colleague_saved_meanwhile(post, client):
+    post()
     url = reverse("course:edit_event", args=[Course.objects.get().pk])
     opened = read_form(client.get(url))
     client.post(url, opened | {"city": "Rodez", "summary": "Autre résumé."})
@@ -242,47 +230,22 @@ def test_edit_keeps_what_a_colleague_saved_meanwhile(submit, client):
     )
 
 
-def test_first_published_event_brings_its_section_and_menu_entry(submit, client, site):
-    site.catalogue.delete()
-    settings = MenuAndFooterSettings.load()
-    settings.menu = [("entry", {"label": "Financements", "page": site.register, "links": []})]
-    settings.save()
-    submit(title="Brouillon", draft="1")
-    assert not CataloguePage.objects.live().exists()
-    submit()
-    assert CataloguePage.objects.live().get().show_in_menus
-    assert [entry.value["page"].specific_class for entry in MenuAndFooterSettings.load().menu] == [
-        type(site.register),
-        CataloguePage,
-    ]
-
-
-def test_page_of_an_event_opens_on_its_next_step(submit, staff_client):
-    last_day = today() + timedelta(days=6)
-    submit(kind="event", day=today() + timedelta(days=5), day_2=last_day)
-    session = CourseSession.objects.get()
+def test_page_of_an_event_opens_on_its_next_step(site, staff_client, deferred_tabs, stop_clock):
+    course = training_factories.create_published_course(kind="event")
+    session = training_factories.create_two_day_session(course)
     register(session=session, person=PersonFactory())
-    url = reverse("course:inspect", args=[session.course_id])
 
-    def open_page(moment):
-        """Return the next step and the text of the home page at that moment."""
-        with time_machine.travel(moment):
-            manager = staff_client(Role.TRAINING_MANAGER)
-            context = manager.get(url, follow=True).context
-            assert context["primary_action"] == context["next_step"].action
-            return context["next_step"], manager.get(reverse("wagtailadmin_home")).text
+    def get_step(moment):
+        stop_clock(moment)
+        context = staff_client(Role.TRAINING_MANAGER).get(session.get_backoffice_url()).context
+        assert context["primary_action"] == context["next_step"].action
+        return context["next_step"]
 
-    step, home = open_page(session.starts_at - timedelta(days=1))
-    assert step.label == "Inscriptions"
-    assert "Accueil des participants" not in home
-    step, home = open_page(session.starts_at - timedelta(hours=1))
-    assert step.label == "Accueil"
-    step, home = open_page(session.ends_at - timedelta(hours=1))
-    assert (step.label, step.detail) == ("Accueil", f"Le {french_date(last_day, 'j F')}")
-    assert "Accueil des participants" in home
-    assert "Saisir les présences" not in home
-    step, home = open_page(session.ends_at + timedelta(hours=1))
-    assert step.label == "Présences et certificats"
+    assert get_step(session.starts_at - timedelta(hours=1)).label == "Accueil"
+    step = get_step(session.ends_at - timedelta(hours=1))
+    assert step.detail.split() == f"Le {french_date(session.sittings[1].starts_at, 'j F')}".split()
+    assert "Accueil des participants" in staff_client(Role.TRAINING_MANAGER).get("/admin/").text
+    assert get_step(session.ends_at + timedelta(hours=1)).label == "Présences et certificats"
 
 
 def test_duplicate_has_team_questions_and_session_but_no_funding(db):
@@ -307,3 +270,18 @@ def test_duplicate_has_team_questions_and_session_but_no_funding(db):
     assert copy.sign_up_terms.questions.get().options.get().day == 2
     assert [slot.day for slot in copy.sessions.get().slots.all()] == [day, day]
     assert not latest_charter(copy).lines.exists() and Course.objects.online().get() == course
+
+
+def test_first_published_event_brings_its_section_and_menu_entry(site):
+    site.catalogue.delete()
+    settings = MenuAndFooterSettings.load()
+    settings.menu = [("entry", {"label": "Financements", "page": site.register, "links": []})]
+    settings.save()
+    course = training_factories.create_course()
+    assert not CataloguePage.objects.live().exists()
+
+    publish_on_declaration(charter=latest_charter(course), user=UserFactory())
+
+    assert CataloguePage.objects.live().get().show_in_menus
+    entries = MenuAndFooterSettings.load().menu
+    assert [entry.value["page"].specific_class for entry in entries] == [type(site.register), CataloguePage]

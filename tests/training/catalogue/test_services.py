@@ -99,6 +99,8 @@ def test_copy_keeps_the_spacing_the_venues_and_the_trainers_of_the_half_days(cou
         (1, "Rodez", 1),
     ]
     assert (copy.course, copy.city, effects.actions) == (course, "Albi", ["catalogue.copy_session"])
+    other = create_course("Autre", team=False)
+    assert services.repeat_session(session=session, first_day=day, course=other).course == other
     with refused("pas de date"):
         services.repeat_session(session=create_bare_session(course, days=None), first_day=day)
 

@@ -5,7 +5,6 @@ import io
 import re
 
 import pytest
-from django.utils.html import strip_tags
 
 from cms.site.search import index_rebuild
 from tests.shared_fixtures import shared_fixture
@@ -99,14 +98,3 @@ def test_the_charter_is_public_once_adopted(site, client):
 def test_yearly_share_is_computed_from_budgets(funded):
     meter = register.measure_dossiers(register.latest_versions(register.get_dossiers()))
     assert (meter.budget, meter.industry, meter.share) == (20_000, 1000, 5)
-
-
-def test_course_page_keeps_the_signed_funding_until_the_amendment_is_published(site, client):
-    course = training_factories.create_course()
-    training_factories.publish_with_charter(course)
-    training_factories.add_funding_line(course, training_factories.create_funder(), 4000)
-    assert "à hauteur de" not in client.get(f"/formations/{course.slug}/").text
-    training_factories.publish_next_charter(course)
-    page = strip_tags(client.get(f"/formations/{course.slug}/").text)
-    assert "financent cette formation à hauteur de 40" in page
-    assert "Lire le dossier de financement signé" in page

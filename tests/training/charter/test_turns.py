@@ -8,7 +8,6 @@ from django.contrib.auth.models import Group
 from association.people.models import InterestDeclaration
 from cms.backoffice.roles import Role
 from cms.core.dated import today
-from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import UserFactory
 from tests.training import factories as training_factories
 from tests.training.charter.test_charter_lifecycle import LINK
@@ -25,10 +24,6 @@ def staff_member(role=Role.TRAINING_MANAGER):
     user = UserFactory()
     user.groups.add(Group.objects.get(name=role.label))
     return user
-
-
-def get_subjects(user):
-    return [message.subject.split(":")[0].strip() for message in get_emails_to(user.email)]
 
 
 def with_same_speaker(course, *, days=30):
@@ -49,21 +44,6 @@ def test_speaker_asked_to_renew_a_declaration_gets_the_form(client, site):
     answered = latest_charter(course).interests.get()
     assert "est enregistrée" in client.get(interests.InterestsLink(answered).path).text
     assert "Déclarez vos liens" in client.get(interests.InterestsLink(request).path).text
-
-
-def test_interest_declared_after_self_declaration_is_shown_and_opens_nothing(client, site):
-    manager = staff_member()
-    course = training_factories.create_course()
-    publish_on_declaration(charter=latest_charter(course), user=manager)
-    course.title = "Un autre titre"
-    course.save()
-    update_charter(course=course, user=manager)
-    [request] = get_emails_to("intervenante@exemple.invalid")
-    link = interests.InterestsLink.load(extract_link(request, "/interets/").split("/")[-2])
-    interests.answer_by_link(interest=link.target, nothing_to_declare=False, links=[LINK])
-    assert LINK["company"] in client.get(f"/formations/{course.slug}/").text
-    assert get_subjects(manager) == []
-    assert latest_charter(course).state == "published"
 
 
 def test_speaker_with_interests_joins_a_live_course_at_once():

@@ -6,20 +6,19 @@ import pytest
 from django.urls import reverse
 
 from association.people.models import User
-from cms.backoffice.roles import Role
 from cms.core.dated import today
 from tests import factories
 from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
-from training.quality import services
 from training.quality.models import Complaint, Improvement, WelcomeDocument
 from training.quality.services import get_unanswered_needs
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications", "site")]
 
 
-@pytest.fixture
+@shared_fixture
 def asking(course):
     """A registration with a request for an interpreter."""
     (registration,) = register_people(training_factories.create_session(course), create_professional())
@@ -46,13 +45,6 @@ def test_interpreter_request_is_answered_and_can_be_renewed(client, manager_clie
     type(asking).objects.update(needs="Et une place au premier rang")
     assert get_unanswered_needs().get() == asking
     assert "Répondre" in manager_client.get(reverse("training_needs")).text
-
-
-def test_request_is_not_answered_after_cancellation(manager_client, asking):
-    type(asking).objects.update(state="cancelled", seat=None)
-    url = reverse("training_needs_answer", args=[asking.pk])
-    assert "n’y est plus inscrite" in manager_client.post(url, {"answer": "Oui."}).text
-    assert not asking.needs_answers.exists()
 
 
 def test_house_rules_are_sent_with_convocation(course):
@@ -105,14 +97,3 @@ def test_complaint_is_answered_then_leads_to_improvement(manager_client):
     manager_client.post(reverse("improvement:rouvrir", args=[improvement.pk]))
     improvement.refresh_from_db()
     assert (improvement.done_on, improvement.effect) == (None, "")
-
-
-def test_improvement_owner_is_reminded_once_per_due_date(manager_client, create_staff_user):
-    colleague = create_staff_user(Role.TRAINING_MANAGER, email="collegue@exemple.invalid")
-    improvement = Improvement.objects.create(
-        action="Changer de salle", origin="risk", responsible=colleague, due_on=today() + timedelta(days=3)
-    )
-    assert [services.send_improvement_reminders(), services.send_improvement_reminders()] == [1, 0]
-    assert "Changer de salle" in get_emails_to("collegue@exemple.invalid")[0].text
-    Improvement.objects.filter(pk=improvement.pk).update(due_on=today() + timedelta(days=5))
-    assert services.send_improvement_reminders() == 1

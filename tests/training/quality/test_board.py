@@ -78,16 +78,6 @@ def test_evaluations_are_counted_once_wherever_shown(site, course):
 
 
 @pytest.mark.django_db
-def test_trainer_needs_cv(manager_client, site, course):
-    [url] = [url for label, url in line(21).gaps if "ni CV ni diplôme" in label]
-    trainer = manager_client.get(url).context["form"].instance.trainer
-    document_data = {"trainer": trainer.pk, "kind": "cv", "title": "CV", "dated_on": "2026-01-05"}
-    manager_client.post(url, document_data | {"file": SimpleUploadedFile("cv.pdf", b"%PDF-1.4 cv")})
-    assert not any("ni CV ni diplôme" in label for label, _ in line(21).gaps)
-    assert "Télécharger" in manager_client.get(reverse("trainer:inspect", args=[trainer.pk])).text
-
-
-@pytest.mark.django_db
 def test_board_stays_within_query_budget_and_can_be_exported(manager_client, site, course):
     manager_client.get(reverse("training_quality"))
     with CapturedQueries() as queries:

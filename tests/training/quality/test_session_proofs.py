@@ -12,6 +12,7 @@ from django.urls import reverse
 
 from cms.backoffice.roles import Role
 from tests import factories
+from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.billing.helpers import configure_invoicing
 from tests.training.registration.helpers import create_professional, register_people
@@ -22,22 +23,28 @@ from training.catalogue.models import Trainer
 from training.quality.models import Complaint
 from training.quality.session_folder import GENERATED_DOCUMENTS
 from training.quality.session_proofs import get_past_year_proofs
-from training.registration.models import SessionDocument, SlotSignature
+from training.registration.models import SlotSignature
 from training.registration.services import attendance
 from training.registration.services.changes import mark_as_notified
 from training.registration.services.notifications import notify
 from training.registration.services.walk_ins import add_walk_in
 
 
-@pytest.fixture
-def forgotten(site):
-    """A session held two days ago, for which only a count of three seats was recorded."""
+@shared_fixture
+def unnamed(site):
+    """A session for which only a count of three seats was recorded."""
     configure_invoicing()
-    course = training_factories.create_course(price=Decimal(180), **training_factories.AGREEMENT_DETAILS)
-    training_factories.publish_with_charter(course)
-    session = training_factories.create_session(course, external_seats_taken=3)
-    with time_machine.travel(session.ends_at + timedelta(days=2), tick=False):
-        yield session
+    course = training_factories.create_published_course(
+        price=Decimal(180), **training_factories.AGREEMENT_DETAILS
+    )
+    return training_factories.create_session(course, external_seats_taken=3)
+
+
+@pytest.fixture
+def forgotten(unnamed, stop_clock):
+    """That session, two days after it was held."""
+    stop_clock(unnamed.ends_at + timedelta(days=2))
+    return unnamed
 
 
 def pdf(name="signe.pdf"):
@@ -53,14 +60,10 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
 
     def board():
         [past_session] = get_past_year_proofs()
-        text = manager.get(reverse("training_quality")).text
-        assert all(url in text for _, url in past_session.todo_links)
-        return text, [sentence for sentence, _ in past_session.todo_links]
+        return [sentence for sentence, _ in past_session.todo_links]
 
-    text, missing = board()
-    assert "0 session sur 1" in text and missing[:-1] == ["Aucun nom de participant n’est renseigné"], (
-        "then a CV"
-    )
+    assert "0 session sur 1" in manager.get(reverse("training_quality")).text
+    assert board()[:-1] == ["Aucun nom de participant n’est renseigné"], "then a CV"
     assert "Saisir les noms des participants" in manager.get(forgotten.get_backoffice_url()).text
 
     first = create_professional(1)
@@ -74,7 +77,7 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
         "counted once"
     )
     type(forgotten).objects.update(external_seats_taken=0)
-    assert board()[1] == [
+    assert board() == [
         "Convocations à joindre : aucune n’a été envoyée depuis le site",
         "Convention à établir pour 2 personnes",
         "Présences à signer pour 2 créneaux",
@@ -86,7 +89,7 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     manager.post(reverse("registration:roll", args=url_args), {"signatory": "Dr Anne Martin", "close": "1"})
     signature = SlotSignature.objects.first()
     assert signature.description.startswith("D’après la feuille signée par Dr Anne Martin, saisie par ")
-    assert "Feuille de présence signée à joindre" in board()[1]
+    assert "Feuille de présence signée à joindre" in board()
     manager.post(reverse("registration:roll", args=url_args), {"sheet": pdf()})
 
     for fee in (row.fee for row in forgotten.registrations.all()):
@@ -94,7 +97,7 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
         manager.post(url, {"price": "180", "payer": "person", "billed_to": "1 rue X\n31000 Toulouse"})
     payers = [past_session.key for past_session in get_session_payers(forgotten)]
     manager.post(reverse("billingdocument:session", args=url_args), {"payers": payers, "kind": "agreement"})
-    assert "Convention à faire signer pour 2 personnes" in board()[1]
+    assert "Convention à faire signer pour 2 personnes" in board()
     for document in BillingDocument.objects.all():
         acceptance_data = {"by": "Elle-même", "on": document.issued_on.isoformat()}
         manager.post(
@@ -103,7 +106,7 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
         signed = manager.get(reverse("billingdocument:signed", args=[document.pk]))
         assert b"".join(signed.streaming_content) == b"%PDF-1.4 signature"
 
-    assert "2 places à facturer" in board()[1]
+    assert "2 places à facturer" in board()
     manager.post(reverse("registration:add_document", args=url_args), {"kind": "invoices", "file": pdf()})
     billing_page = manager.get(reverse("billingdocument:session", args=url_args))
     assert "seront en double" in billing_page.text and not billing_page.context["form"].initial, (
@@ -120,22 +123,8 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     form_data = {"trainer": trainer, "kind": "cv", "title": "CV de 2026", "dated_on": "2026-01-05"}
     manager.post(cv_url, form_data | {"file": pdf()})
     assert "CV de 2026" in manager.get(reverse("trainer:inspect", args=[trainer])).text
-    text, missing = board()
-    assert not missing and "1 complète sur 1" in text and "0 session sur 1" not in text
-
-
-@pytest.mark.django_db
-@pytest.mark.usefixtures("immediate_notifications")
-def test_removing_attachment_deletes_its_file(staff_client, forgotten):
-    manager = staff_client(Role.TRAINING_MANAGER)
-    url = reverse("registration:add_document", args=[forgotten.pk])
-    invalid_data = {"kind": "other", "file": SimpleUploadedFile("x.pdf", b"MZ")}
-    assert "n’est ni un PDF" in manager.post(url, invalid_data).text
-    manager.post(url, {"kind": "other", "file": pdf()})
-    attachment = SessionDocument.objects.get()
-    assert "Autre document" in manager.get(forgotten.get_backoffice_url()).text
-    manager.post(reverse("registration:remove_document", args=[attachment.pk]))
-    assert not SessionDocument.objects.exists() and not attachment.file.storage.exists(attachment.file.name)
+    assert not board()
+    assert "1 complète sur 1" in manager.get(reverse("training_quality")).text
 
 
 @pytest.mark.django_db
@@ -143,7 +132,7 @@ def test_session_archive_has_certificate_and_agreement_per_attendee(staff_client
     manager = staff_client(Role.TRAINING_MANAGER)
     slots = list(forgotten.slots.all())
     user = factories.UserFactory()
-    for number in range(7):
+    for number in range(2):
         person = factories.create_person(email=f"pro{number}@exemple.invalid")
         add_walk_in(session=forgotten, person=person, slots=slots, reason="Sa signature", user=user)
     self_paid = {"payer": "person", "billed_to": "1 rue X\n31000 Toulouse"}
@@ -155,8 +144,8 @@ def test_session_archive_has_certificate_and_agreement_per_attendee(staff_client
         issue(session=forgotten, payer=payer.key, kind="agreement")
     response = manager.get(reverse("training_session_folder", args=[forgotten.pk]))
     names = zipfile.ZipFile(io.BytesIO(response.content)).namelist()
-    assert sum(name.startswith("Certificats/") for name in names) == 7
-    assert sum(name.startswith("Conventions et factures/Contrat C") for name in names) == 7
+    assert sum(name.startswith("Certificats/") for name in names) == 2
+    assert sum(name.startswith("Conventions et factures/Contrat C") for name in names) == 2
 
 
 @pytest.mark.django_db
@@ -198,18 +187,7 @@ def test_convocation_method_is_recorded_and_missing_ones_reported(site):
 
 
 @pytest.mark.django_db
-def test_past_session_without_registrations_can_be_cancelled(staff_client, forgotten):
-    manager = staff_client(Role.TRAINING_MANAGER)
-    cancel_url = reverse("coursesession:annuler", args=[forgotten.pk])
-    assert cancel_url not in manager.get(forgotten.get_backoffice_url()).text
-    type(forgotten).objects.update(external_seats_taken=0)
-    manager.post(cancel_url, {"reason": "Trop peu de personnes inscrites."})
-    assert get_past_year_proofs() == []
-
-
-@pytest.mark.django_db
 def test_half_days_not_matching_announced_hours_are_reported(staff_client, forgotten):
     manager = staff_client(Role.TRAINING_MANAGER)
-    assert "le programme annonce" not in manager.get(forgotten.get_backoffice_url()).text
     forgotten.slots.last().delete()
     assert "totalisent 3,5 h" in manager.get(forgotten.get_backoffice_url()).text

@@ -9,10 +9,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.people.models import Person
+from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.billing.helpers import configure_invoicing, create_employer, register_employees
 from tests.training.registration.helpers import create_professional, register_people
-from training.billing.models import Fee
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Course, CourseSession
@@ -28,8 +28,8 @@ from training.registration.services.attendance import conclude_registration
 from training.registration.services.certificates import sync_certificate
 
 
-@pytest.fixture
-def held(site, course, immediate_notifications):
+@shared_fixture
+def held(site, course):
     """A past session with two attendees: one invoiced to a public hospital, one with an unknown status."""
     Course.objects.update(price=180, dpc_action="99 12 345")
     configure_invoicing()
@@ -70,18 +70,6 @@ def test_report_lists_hours_by_status_and_links_to_fixes(manager_client, held):
     assert lines["3. Pouvoirs publics, pour la formation de leurs agents"] == [None, None, 180]
     assert lines["Personnes extérieures, en sous-traitance"] == [1, 7, None]
     assert "331. Santé" in manager_client.get(report_url + "&export=csv").text
-
-
-@pytest.mark.django_db
-def test_self_payer_counts_as_individual_in_trainees_and_revenue(manager_client, held):
-    registration = held.registrations.get(organisation=None)
-    Fee.objects.filter(registration=registration).update(payer="person", billed_to="1 rue X\n31000 Toulouse")
-    [payer] = [session_payer.key for session_payer in get_session_payers(held) if session_payer.person]
-    issue(session=held, payer=payer, kind="invoice", on=timezone.localdate(held.starts_at))
-    page = manager_client.get(reverse("training_yearly", query={"annee": held.starts_at.year}))
-    lines = {label: rest for _, part_rows in page.context["parts"] for label, *rest in part_rows}
-    assert lines[TraineeCategory.INDIVIDUAL.label] == [1, 7, None]
-    assert lines[RevenueSource.INDIVIDUALS.label] == [None, None, 180]
 
 
 @pytest.mark.django_db

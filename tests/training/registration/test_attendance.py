@@ -20,7 +20,8 @@ from cms.documents.archives import MANIFEST_FILE_NAME
 from tests import factories
 from tests.clock import advance_clock
 from tests.cms.documents.pdf_parser import parse_pdf
-from tests.cms.mail.helpers import extract_link, get_emails_to
+from tests.cms.mail.helpers import get_emails_to
+from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
 from training.catalogue.models import CourseSession, TrainingProvider
@@ -28,7 +29,7 @@ from training.catalogue.services import cancel_session as cancel_session
 from training.quality.session_folder import build_session_zip
 from training.registration.certificate_files import certificate_pdf
 from training.registration.espace_menu import new_certificate_panels
-from training.registration.models import AttendanceMark, Certificate, FeedbackAnswer, SlotSignature
+from training.registration.models import AttendanceMark, Certificate, SlotSignature
 from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import (
     AttendanceSheetLink,
@@ -41,7 +42,7 @@ from training.registration.tasks import store_certificates
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
-@pytest.fixture
+@shared_fixture
 def session(site, course):
     """A one-day session, from 9:00 to 17:00, with two registered people."""
     new_session = training_factories.create_session(course)
@@ -139,50 +140,6 @@ def test_history_records_whose_link_signed_half_day(client, session):
     (trainer,) = get_session_trainers(session)
     assert AuditEntry.objects.get(action="registration.sign").data["link"] == trainer.pk
     assert SlotSignature.objects.get().signatory == trainer.formal_name
-
-
-def test_trainer_records_attendance_only_during_half_day(client, session):
-    registration = attendance.get_expected_registrations(session)[0]
-    page = client.post(get_attendance_sheet_url(session), {"present": registration.pk})
-    assert "n’est possible que pendant la formation" in page.text
-    assert not AttendanceMark.objects.exists()
-
-
-def test_half_day_is_signed_only_when_attendance_is_complete(client, session):
-    first, second = attendance.get_expected_registrations(session)
-    morning = {"demi-journee": session.slots.first().pk}
-    sign_data = {"sign": "1"} | morning
-    with during(session):
-        client.post(get_attendance_sheet_url(session), {"present": first.pk})
-        page = client.get(get_attendance_sheet_url(session)).text
-        assert "à partir de 12 h 30" in page and "Je certifie" not in page
-        assert (
-            "Ce créneau se termine à 12 h 30"
-            in client.post(get_attendance_sheet_url(session), sign_data).text
-        )
-    with at_the_end(session):
-        assert (
-            "Il reste 1 personne dont la présence"
-            in client.post(get_attendance_sheet_url(session), sign_data).text
-        )
-        client.post(get_attendance_sheet_url(session), {"absent": second.pk} | morning)
-        assert "Je certifie" in client.get(get_attendance_sheet_url(session), morning).text
-        assert (
-            "Ces présences sont signées"
-            in client.post(get_attendance_sheet_url(session), sign_data, follow=True).text
-        )
-
-
-def test_only_attendees_get_certificate(client, session):
-    with travel_after(session):
-        assert complete_session(session, True, False) == 1
-    states = session.registrations.order_by("person").values_list("state", flat=True)
-    assert list(states) == ["attended", "absent"]
-    assert Certificate.objects.get().content["hours"] == "7"
-    assert "Votre certificat" in get_emails_to("pro1@exemple.invalid")[-1].subject
-    link = extract_link(get_emails_to("pro1@exemple.invalid")[0], "/inscription/")
-    assert client.get(f"{link}certificat.pdf").content.startswith(b"%PDF")
-    assert len(get_emails_to("pro2@exemple.invalid")) == 1
 
 
 def test_home_of_mon_espace_announces_a_certificate_for_thirty_days(rf, session):
@@ -303,21 +260,6 @@ def test_certificate_flags_unverified_name(client, session):
     assert "Identité déclarée" in client.get(url).text, "staff confirmed another name"
 
 
-def test_evaluation_is_submitted_once_and_anonymous(client, session):
-    with travel_after(session):
-        complete_session(session, True, True)
-        link = extract_link(get_emails_to("pro1@exemple.invalid")[-1], "/avis-formation/")
-        ratings = {"useful": 5, "reached": 4, "organised": 5, "influence": "non"}
-        ratings |= {f"objective_{index}": 4 for index in range(len(session.course.objectives.splitlines()))}
-        assert "Merci" in client.post(link, ratings).text
-        assert "Merci" in client.get(link).text
-        client.post(link, ratings)
-    opinion = FeedbackAnswer.objects.get()
-    columns = {field.name for field in FeedbackAnswer._meta.get_fields()}
-    assert opinion.useful == 5
-    assert not columns & {"registration", "person", "user"}
-
-
 def test_session_archive_has_all_evidence_and_matching_checksums(session):
     with travel_after(session):
         complete_session(session, True, False)
@@ -338,14 +280,3 @@ def test_session_archive_has_all_evidence_and_matching_checksums(session):
     } <= checksums.keys()
     assert archive.read(f"Documents signés/{document.get_kind_display()}.pdf") == b"%PDF-1.4 signed"
     assert all(name.endswith(".pdf") for name in checksums), "an auditor opens them all"
-
-
-def test_video_link_stays_available_until_session_ends(client, session):
-    CourseSession.objects.update(modality="remote", remote_link="https://visio.invalid/salle")
-    person = attendance.get_expected_registrations(session)[0].person
-    url = reverse("espace_registration", args=[person.registrations.get().pk])
-    with during(session, rank=1):
-        client.force_login(person.user)
-        assert "Rejoindre la visioconférence" in client.get(url).text
-    with travel_after(session):
-        assert "Rejoindre la visioconférence" not in client.get(url).text

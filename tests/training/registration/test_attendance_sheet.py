@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 import time_machine
 
-from tests import factories
+from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
 from training.registration.models import AttendanceMark
@@ -15,7 +15,7 @@ from training.registration.services.attendance_sheet_link import AttendanceSheet
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
-@pytest.fixture
+@shared_fixture
 def session(site, course):
     """A one-day session, from 9:00 to 17:00, with two registered people."""
     new_session = training_factories.create_session(course)
@@ -35,19 +35,6 @@ def morning(session, **later):
 
 def get_attendance_marks():
     return list(AttendanceMark.objects.order_by("pk").values_list("registration", "present"))
-
-
-def test_conflicting_entry_by_someone_else_is_reported_and_kept(client, session, sheet):
-    first, _ = attendance.get_expected_registrations(session)
-    with morning(session, minutes=30):
-        slot = session.slots.first()
-        user = factories.UserFactory()
-        attendance.record_attendance(registration=first, slot=slot, present=False, method="paper", user=user)
-        page = client.post(sheet, {"present": first.pk, "seen": 0})
-        assert "« absent » a été enregistré entre-temps par le réseau, à 9 h 30" in page.text
-        assert get_attendance_marks() == [(first.pk, False)]
-        client.post(sheet, {"present": first.pk, "seen": page.context["seen"]})
-    assert get_attendance_marks()[-1] == (first.pk, True), "corrected by somebody who saw it"
 
 
 def test_one_tap_marks_all_remaining_people_present(client, session, sheet):

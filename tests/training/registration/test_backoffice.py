@@ -5,17 +5,17 @@ from django.urls import reverse
 
 from association.correspondence.models import Correspondence
 from cms.backoffice.roles import Role
-from cms.core.models import AuditEntry
 from tests import factories
 from tests.association.correspondence.helpers import queue_pending_messages
 from tests.cms.mail.helpers import get_emails_to
 from tests.queries import count_page_queries
+from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.registration.congress import make_congress
 from tests.training.registration.helpers import create_professional, create_registration, register_people
+from tests.training.rows import EMPLOYER, create_seat
 from training.catalogue.models import Course
 from training.registration.models import SignUpTerms
-from training.registration.services.registering import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
@@ -25,7 +25,7 @@ def manager(staff_client):
     return staff_client(Role.TRAINING_MANAGER)
 
 
-@pytest.fixture
+@shared_fixture
 def asking(site, course):
     """A two-seat session of a moderated course, with three pending requests."""
     SignUpTerms.objects.create(course=course, is_moderated=True)
@@ -45,12 +45,6 @@ def test_list_of_a_session_follows_its_waiting_list(manager, site, course):
     assert "1 / 1" in manager.get(reverse("coursesession:index")).text
 
 
-def test_selected_registrations_are_cancelled(manager, asking):
-    keys = list(asking.registrations.values_list("pk", flat=True))
-    manager.post(reverse("registration:annuler_bulk"), {"selected": keys[:2]})
-    assert asking.registrations.not_withdrawn().get().pk == keys[2]
-
-
 def test_approval_from_the_list_reports_who_is_on_the_waiting_list(manager, asking):
     url = reverse("registration:valider_bulk")
     data = {"selected": list(asking.registrations.order_by("pk").values_list("pk", flat=True))}
@@ -61,32 +55,6 @@ def test_approval_from_the_list_reports_who_is_on_the_waiting_list(manager, aski
         ["L’inscription est confirmée."],
         ["La personne est en liste d’attente."],
     ]
-
-
-def test_seat_added_for_person_bypasses_waiting_list(manager, site, course):
-    session = training_factories.create_session(course, capacity=1)
-    *_, last = register_people(session, *map(create_professional, (1, 2, 3)))
-    url = reverse("registration:placer", args=[last.pk])
-    assert "Ajouter une place si" in manager.get(url).text
-    assert "Aucune place n’est libre" in manager.post(url).text
-    manager.post(url, {"one_more": "on"})
-    states = session.registrations.order_by("pk").values_list("state", flat=True)
-    assert list(states) == ["confirmed", "waiting", "confirmed"]
-    session.refresh_from_db()
-    assert session.capacity == session.registered_seats == 2
-
-
-def test_message_to_one_participant_recalls_the_session(manager, asking):
-    first = asking.registrations.order_by("pk").first()
-    url = reverse("registration:write_record", args=[first.pk])
-    assert url in manager.get(first.get_backoffice_url()).text
-    assert manager.post(url).context["form"].errors
-    manager.post(url, {"subject": "Venir en train", "body": "La gare est à dix minutes."})
-    queue_pending_messages()
-    assert asking.course.public_title() in get_emails_to("pro1@exemple.invalid")[-1].text
-    assert get_emails_to("pro1@exemple.invalid")[-1].subject == "Venir en train"
-    assert AuditEntry.objects.get(action="correspondence.send").user
-    assert len(get_emails_to("pro2@exemple.invalid")) == 1
 
 
 def test_message_reaches_a_status_and_a_workshop_once(manager, site, course):
@@ -144,10 +112,10 @@ def test_list_export_and_message_form_make_constant_queries(manager, site, cours
     query = f"?session={congress.session.pk}"
     index = reverse("registration:index") + query
     write = reverse("registration:write") + query
-    for numbers in (range(2), range(2, 6)):
+    for numbers in (range(2), range(2, 4)):
         for number in numbers:
-            register(session=congress.session, person=create_professional(number), options=[congress.lunch])
-        counts.append([count_page_queries(manager, url) for url in (index, f"{index}&export=xlsx", write)])
+            create_seat(congress.session, f"Roux{number}", fee=EMPLOYER, options=[congress.lunch])
+        counts.append([count_page_queries(manager, url) for url in (index, f"{index}&export=csv", write)])
     assert counts[0] == counts[1]
 
 

@@ -4,7 +4,6 @@ from datetime import timedelta
 
 import pytest
 import time_machine
-from django.urls import reverse
 
 from tests import factories
 from tests.calendar_client import CalendarClient
@@ -86,18 +85,3 @@ def test_attendance_sheets_and_certificates_list_each_day(session, client):
         "Hôpital d’essai, Rodez",
     ]
     assert certificate_pdf(Certificate.objects.get()).startswith(b"%PDF")
-
-
-def test_each_half_day_has_its_own_video_link(session, client):
-    session.slots.filter(pk=session.slots.last().pk).update(
-        modality="remote", place="", city="", remote_link="https://visio.invalid/dimanche"
-    )
-    session.remote_link = "https://visio.invalid/samedi"
-    session.save()
-    [registration] = register_people(session, create_professional())
-    client.force_login(registration.person.user)
-    text = get_html(client.get(reverse("espace_registration", args=[registration.pk])))
-    for day in ("samedi", "dimanche"):
-        assert f'{day}" rel="external">Rejoindre la visioconférence du {day}' in text
-    text = get_html(client.get(reverse("espace_trainings")))
-    assert "À distance" in text

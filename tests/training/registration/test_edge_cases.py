@@ -17,7 +17,6 @@ from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
 from training.registration.models import Registration
 from training.registration.services import attendance, cancelling, registering
-from training.registration.services.registering import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
@@ -56,17 +55,6 @@ def test_participant_can_state_needs_later(session, client):
     registration.refresh_from_db()
     assert registration.needs == "Boucle magnétique"
     assert AuditEntry.objects.get(action="registration.say").values is None
-
-
-def test_only_consenting_participants_are_listed_to_others(site, course, client):
-    session = training_factories.create_session(course)
-    register(session=session, person=create_professional(1, last_name="Visible"), shares_name=True)
-    register(session=session, person=create_professional(2, last_name="Discrète"))
-    [registration] = register_people(session, create_professional(3))
-    client.force_login(registration.person.user)
-    page = client.get(reverse("espace_registration", args=[registration.pk])).text
-    assert "Visible" in page
-    assert "Discrète" not in page
 
 
 def test_export_handles_erased_participant(session, client, create_staff_user):

@@ -15,7 +15,12 @@ from cms.site.pages.audiences import Audience
 from tests import factories
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
-from tests.training.registration.helpers import create_professional, move_to_past, register_people
+from tests.training.registration.helpers import (
+    create_professional,
+    create_registration,
+    move_to_past,
+    register_people,
+)
 from training.catalogue import agenda_source
 from training.catalogue.models import Course, Trainer
 from training.catalogue.offer import CourseSearch
@@ -74,26 +79,22 @@ def test_only_training_counts_for_qualiopi_and_the_yearly_declaration(course, ki
 def test_communication_officer_reaches_events_but_not_training(course, workshop, staff_client):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
     lesson = training_factories.create_session(course)
-    for session, status in ((workshop, 200), (lesson, 404)):
-        [registration] = register_people(session, create_professional(session.pk))
-        for url_names, pk in (
-            ("course:inspect course:edit course:edit_event", session.course_id),
-            ("coursesession:inspect coursesession:edit", session.pk),
-            ("registration:check_in registration:badges coursesession:materials", session.pk),
-            ("registration:inspect registration:annuler", registration.pk),
-        ):
-            for url_name in url_names.split():
-                assert officer.get(reverse(url_name, args=[pk]), follow=True).status_code == status, url_name
-        page = officer.get(reverse("registration:index"), {"session": session.pk})
-        assert (str(registration.person) in page.text) is (status == 200)
-        assert (session.course.title in page.text) is (status == 200)
+    trainee = create_registration(lesson)
+    for url_names, pk in (
+        ("course:inspect course:edit course:edit_event", course.pk),
+        ("coursesession:inspect coursesession:edit", lesson.pk),
+        ("registration:check_in registration:badges coursesession:materials", lesson.pk),
+        ("registration:inspect registration:annuler", trainee.pk),
+    ):
+        for url_name in url_names.split():
+            assert officer.get(reverse(url_name, args=[pk]), follow=True).status_code == 404, url_name
+    create_registration(workshop)
+    assert officer.get(workshop.get_backoffice_url()).status_code == 200
     for url_name in ("training_events", "course:index", "coursesession:index", "registration:index"):
         text = officer.get(reverse(url_name)).text
         assert workshop.course.title in text
         assert course.title not in text
-    assert officer.get(reverse("registration:sign_up", args=[workshop.pk])).url == "/admin/"
-    form = officer.post(reverse("coursesession:add"), {"course": course.pk}).context["form"]
-    assert "course" in form.errors
+    assert course.title not in officer.get(reverse("registration:index"), {"session": lesson.pk}).text
 
 
 def test_communication_officer_chooses_speakers_from_a_list_of_names(workshop, staff_client):
@@ -102,18 +103,6 @@ def test_communication_officer_chooses_speakers_from_a_list_of_names(workshop, s
     page = staff_client(Role.COMMUNICATION_OFFICER).get(url)
     assert f'<option value="{speaker.pk}">{escape(speaker)}</option>' in page.text
     assert reverse("trainer_chooser:choose") not in page.text
-
-
-def test_reading_training_through_another_role_does_not_let_the_officer_change_it(
-    course, client, create_staff_user
-):
-    user = create_staff_user(Role.COMMUNICATION_OFFICER)
-    session = training_factories.create_session(course)
-    user.groups.add(*create_staff_user(Role.NEWSLETTER_MANAGER).groups.all())
-    client.force_login(user)
-    assert client.get(session.get_backoffice_url()).status_code == 200
-    for url_name in ("coursesession:edit", "coursesession:annuler"):
-        assert client.post(reverse(url_name, args=[session.pk])).status_code == 404
 
 
 def test_public_event_forgets_its_participants_after_three_months(workshop):

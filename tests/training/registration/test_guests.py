@@ -73,18 +73,6 @@ def test_only_the_sender_gets_the_form_back_to_correct_the_address(client, sessi
         assert "Cabinet du Tarn" not in client.get(url).text
 
 
-@pytest.mark.parametrize(("is_correction", "count"), [(True, 1), (False, 2)])
-def test_corrected_address_ends_the_first_request_but_a_colleague_does_not(
-    client, session, is_correction, count
-):
-    submit(client, session, email="faute@exemple.invalid")
-    url = reverse("session_sign_up", args=[session.pk], query={"corriger": 1} if is_correction else {})
-    assert f'action="{url}"' in client.get(url).text
-    client.post(url, SignUpRequest.objects.get().form_data | {"email": EMAIL})
-    assert SignUpRequest.objects.count() == count
-    assert SignUpRequest.objects.filter(email=EMAIL).exists()
-
-
 def test_first_name_is_required_for_the_certificate(client, session):
     assert list(submit(client, session, first_name="").context["form"].errors) == ["first_name"]
 

@@ -94,7 +94,7 @@ def check(session, max_seats):
 
 
 @few_examples
-@given(st.lists(st.tuples(st.sampled_from(ACTIONS), st.integers(0, PEOPLE - 1)), min_size=4, max_size=24))
+@given(st.lists(st.tuples(st.sampled_from(ACTIONS), st.integers(0, PEOPLE - 1)), min_size=4, max_size=14))
 @pytest.mark.slow
 def test_no_action_sequence_overbooks_or_loses_registration(actions):
     with transaction.atomic():

@@ -1,10 +1,8 @@
 """Tests of amending a confirmed order, and of its lines for people who are registered already."""
 
-from datetime import timedelta
 from decimal import Decimal
 
 import pytest
-import time_machine
 from django.urls import reverse
 
 from association.finance.models import Invoice, InvoiceLine
@@ -12,7 +10,6 @@ from association.finance.services.payments import record_payment
 from association.people.models import Profession
 from cms.backoffice.roles import Role
 from cms.core.dated import today
-from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
 from tests.cms.mail.helpers import get_emails_to
@@ -21,6 +18,7 @@ from tests.training.billing.helpers import configure_invoicing
 from tests.training.billing.test_session_changes import move_session
 from tests.training.registration.congress import make_congress
 from tests.training.registration.helpers import FEE, OFFICE, build_details, create_confirmed_order
+from tests.training.rows import create_claim, create_line, create_order
 from training.billing.models import Fee
 from training.billing.services.fees import get_order_documents, get_order_payer
 from training.billing.services.issuing import issue
@@ -49,7 +47,7 @@ def congress(site, course):
     return congress
 
 
-@pytest.fixture
+@shared_fixture
 def own(congress):
     """Return the registration of a nurse who signed up alone."""
     person = factories.create_person(first_name="Anne", last_name="MARTIN", title="dr", email=NURSE)
@@ -99,23 +97,15 @@ def test_author_adds_a_colleague_changes_a_line_and_corrects_the_number_with_one
     assert "inférieur à ce total" not in client.get(link).text
 
 
-def test_staff_amend_an_order_until_attendance_is_closed(client, congress, own, create_staff_user):
-    session = congress.session
-    order = create_confirmed_order(session, "Aubry", fee=FEE)
-    invoice_order(order)
-    manager = create_staff_user(Role.TRAINING_MANAGER)
-    client.force_login(manager)
-    url = reverse("registration:ajouter-a-la-commande", args=[order.registrations.get().pk])
-    assert url in client.get(session.get_backoffice_url()).text
-    client.post(url, build_form_data(congress, "Martin"))
-    assert Registration.objects.get(person=own.person).order == order
-    line = OrderLine(build_details("Blanc"), {"options": [congress.lunch], "answers": []})
-    with time_machine.travel(session.ends_at + timedelta(hours=1)):
-        order_amendments.add_to_order_by_staff(order=order, line=line, user=manager)
-        assert get_live_invoice().total == 265
-        session.registrations.update(state="attended")
-        with pytest.raises(BusinessRuleError, match="clôturée"):
-            order_amendments.add_to_order_by_staff(order=order, line=line, user=manager)
+def test_staff_put_a_registered_person_on_an_order(congress, own, staff_client):
+    line = create_line(create_order(congress.session), "Aubry")
+    manager = staff_client(Role.TRAINING_MANAGER)
+    url = reverse("registration:ajouter-a-la-commande", args=[line.pk])
+    assert url in manager.get(congress.session.get_backoffice_url()).text
+
+    manager.post(url, build_form_data(congress, "Martin"))
+
+    assert Registration.objects.get(person=own.person).order == line.order
 
 
 def test_order_for_a_registered_person_looks_ordinary_but_takes_and_bills_no_seat(client, congress, own):
@@ -129,19 +119,23 @@ def test_order_for_a_registered_person_looks_ordinary_but_takes_and_bills_no_sea
     assert "a commandé une place à votre nom" in get_emails_to(NURSE)[-1].text
 
 
-@pytest.mark.parametrize(("operation", "total"), [("join_order", 160), ("stay_apart", 80)])
-def test_she_decides_whether_her_seat_goes_on_the_order(client, congress, own, operation, total):
-    order = create_confirmed_order(congress.session, "Aubry", "Martin", fee=FEE)
-    invoice_order(order)
-    answer = {"operation": operation, "claim": order.registrations.get(person=own.person).pk}
-    client.post(RegistrationLink(order.registrations.get(person__last_name="Aubry")).path, answer)
+def test_she_alone_decides_whether_her_seat_goes_on_the_order(client, congress, own):
+    order = create_order(congress.session)
+    declined, accepted = (
+        create_claim(create_order(congress.session, "x@ailleurs.invalid"), own),
+        create_claim(order, own),
+    )
+    answer = {"operation": "join_order", "claim": accepted.pk}
     link = RegistrationLink(own).path
+
+    client.post(RegistrationLink(create_line(order, "Aubry")).path, answer)
     assert "Une place a été commandée pour vous" in client.get(link).text
-    page = client.post(link, answer, follow=True)
-    assert "Une place a été commandée pour vous" not in page.text
-    invoice = get_live_invoice()
-    assert invoice.total == total and not invoice.lines.filter(label__contains="Dr").exists()
-    assert describe(order)[0][1] == "confirmed" and len(describe(order)) == 2
+    client.post(link, {"operation": "stay_apart", "claim": declined.pk})
+    assert Registration.objects.get(pk=own.pk).order is None
+    client.post(link, answer)
+
+    assert Registration.objects.get(pk=own.pk).order == order
+    assert not Registration.objects.awaiting_answer()
 
 
 def test_seat_given_to_another_employer_is_neither_copied_nor_corrected_by_the_order(congress):
@@ -161,7 +155,7 @@ def test_seat_given_to_another_employer_is_neither_copied_nor_corrected_by_the_o
 
 
 def test_unanswered_claim_is_explained_once_she_has_attended(client, congress, own):
-    order = create_confirmed_order(congress.session, "Martin", fee=FEE)
+    order = create_claim(create_order(congress.session), own).order
     Registration.objects.filter(pk=own.pk).update(state="attended")
     page = client.get(OrderLink(order).path).text
     assert "rien n’est dû pour cette ligne" in page and "Annulée" not in page

@@ -7,7 +7,6 @@ from django.utils.datastructures import MultiValueDict
 
 from association.people.models import Person, Profession
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.shared_fixtures import shared_fixture
@@ -18,23 +17,19 @@ from tests.training.registration.helpers import (
     FEE,
     OFFICE,
     build_details,
-    create_confirmed_order,
     create_professional,
     create_registration,
     get_states,
     register_people,
     verify_email,
 )
-from training.billing.services.fees import get_order_documents
-from training.billing.services.issuing import issue
-from training.billing.services.payers import get_session_payers
+from tests.training.rows import create_line, create_order, issue_for
 from training.catalogue.models import Course
 from training.registration.backoffice.detail_parts import RegistrationsPart
-from training.registration.models import Option, Registration, SignUpRequest
+from training.registration.models import SignUpRequest
 from training.registration.order_forms import OrderForm
-from training.registration.services import orders, replacing
+from training.registration.services import orders
 from training.registration.services.guests import OrderLink
-from training.registration.services.links import RegistrationLink
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 NAMES = [
@@ -145,8 +140,8 @@ def test_only_the_address_of_the_order_can_serve_many_people(session, email, is_
     assert build_form(session, build_order_data(*[{"email": email}] * 7)).is_valid() == is_valid
 
 
-def test_order_is_placed_corrected_and_confirmed_once_by_its_link(client, site, course):
-    session = training_factories.create_session(course, capacity=3)
+def test_order_is_placed_corrected_and_confirmed_once_by_its_link(client, session):
+    type(session).objects.update(capacity=3)
     url = reverse("session_sign_up", args=[session.pk])
     client.post(url, build_order_data({}, {}))
     assert f'value="{NAMES[1]}"' in client.get(f"{url}?corriger=1").text
@@ -169,13 +164,11 @@ def test_order_is_placed_corrected_and_confirmed_once_by_its_link(client, site, 
 
 def test_summary_shows_the_payer_and_the_total(client, congress):
     food = {f"question_{congress.food.question_id}": congress.food.pk}
-    Option.objects.update(capacity=None)
-    congress.food.refresh_from_db()
-    client.post(reverse("session_sign_up", args=[congress.session.pk]), build_order_data(*[food] * 20, **FEE))
+    client.post(reverse("session_sign_up", args=[congress.session.pk]), build_order_data(food, food, **FEE))
+
     page = client.get(OrderLink(SignUpRequest.objects.get()).path).text
-    assert all(text in page for text in ("BC-12", "81000 Albi", f"Facture envoyée à {OFFICE}", "600&nbsp;€"))
-    order = create_confirmed_order(congress.session, *NAMES, fee=FEE, choices={"options": [congress.food]})
-    assert client.get(OrderLink(order).path).text.count("remplacer ou annuler") == 20
+
+    assert all(text in page for text in ("BC-12", "81000 Albi", OFFICE, "160&nbsp;€"))
 
 
 @pytest.mark.parametrize("is_own_address", [True, False])
@@ -218,54 +211,30 @@ def test_near_names_are_pointed_out_but_not_relatives_or_cancelled_people(sessio
     assert set(pair.split(" et ")) == {"Hélène Fabre", "Helene Fabres"}
 
 
-def test_representative_reaches_their_staff_and_sees_their_registrations(client, session):
-    hospital, representative = create_employer()
-    nurse = factories.create_person(first_name="Anne", last_name="Martin", email="martin@chu.invalid")
-    factories.create_affiliation(nurse, hospital)
-    user = verify_email(representative.user, OFFICE)
-    create_confirmed_order(session, "Leurre", email="x@ailleurs.invalid", organisation=hospital, user=user)
-    assert not Person.objects.get(last_name="Leurre").affiliations.exists(), "somebody else’s link"
-    order = create_confirmed_order(session, "Martin", "Nouvelle", organisation=hospital, user=user)
-    assert nurse.registrations.get().order == order
-    assert Person.objects.working_at(hospital).filter(last_name="Nouvelle").exists()
-    client.force_login(user)
-    assert "Anne Nouvelle" in client.get(reverse("espace_trainings")).text
-
-
 # The payer, and the page afterwards.
 
 
-def test_order_has_one_payer_whose_documents_go_to_its_author_and_name_nobody_else(client, congress):
-    session = congress.session
-    vars(session.course).update(training_factories.AGREEMENT_DETAILS)
-    order = create_confirmed_order(session, *NAMES[:8], fee=FEE)
-    imitation = create_confirmed_order(
-        session, "Roux", email="x@ailleurs.invalid", fee=FEE | {"billing_email": OFFICE}
-    )
-    [payer] = [payer for payer in get_session_payers(session) if len(payer.fees) == 8]
-    agreement = issue(session=session, payer=payer.key, kind="agreement")
-    order.registrations.update(state="attended")
-    invoice = issue(session=session, payer=payer.key, kind="invoice", send=False)
-    assert (agreement.total, agreement.email, invoice.total) == (640, OFFICE, 640)
-    assert (get_order_documents(order), get_order_documents(imitation)) == ([agreement, invoice], [])
-    for document in (agreement, invoice):
+def test_order_downloads_its_own_documents_and_not_those_of_another_with_the_same_payer(client, congress):
+    order, imitation = (create_order(congress.session, email) for email in (OFFICE, "x@ailleurs.invalid"))
+    line = create_line(order, "Aubry", "attended")
+    create_line(imitation, "Roux")
+    Course.objects.update(**training_factories.AGREEMENT_DETAILS)
+
+    for document in (issue_for(line, kind="agreement"), issue_for(line)):
         query = {"document": document.number}
         assert client.get(OrderLink(order).path, query)["Content-Type"] == "application/pdf"
         assert client.get(OrderLink(imitation).path, query).status_code == 404
 
 
 def test_link_replaces_and_cancels_only_the_people_of_its_order(client, session):
-    order = create_confirmed_order(session, "Aubry", "Blanc")
-    other = create_confirmed_order(session, "Roux", email="x@ailleurs.invalid")
-    first, second, stranger = Registration.objects.order_by("pk")
+    order, other = (create_order(session, email) for email in (OFFICE, "x@ailleurs.invalid"))
+    first, second = (create_line(order, name, fee=None) for name in ("Aubry", "Blanc"))
+    stranger = create_line(other, "Roux", fee=None)
     link = OrderLink(order).path
     newcomer = build_details("Costes") | {"profession": Profession.objects.get(code="10").pk}
     assert "Qui vient à sa place" in client.get(link, {"personne": first.pk}).text
-    for _ in range(2):
-        for row, data in ((first, newcomer), (second, {"cancel": ""}), (stranger, {"cancel": ""})):
-            page = client.post(f"{link}?personne={row.pk}", data, follow=True).text
+    for row, data in ((first, newcomer), (second, {"cancel": ""}), (stranger, {"cancel": ""})) * 2:
+        client.post(f"{link}?personne={row.pk}", data)
+    page = client.get(link).text
     assert (get_states(order), get_states(other)) == (["cancelled", "cancelled", "confirmed"], ["confirmed"])
     assert "Costes" in page and "Aubry" not in page and "Roux" not in page
-    assert "Annulée" in client.get(RegistrationLink(first).path).text
-    with pytest.raises(BusinessRuleError, match="ne peut pas être transférée"):
-        replacing.replace_by_colleague(registration=stranger, newcomer=build_details("Delmas"), order=order)

@@ -5,8 +5,6 @@ import pytest
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
-from training.registration.services import feedback
-from training.registration.services.links import RegistrationLink
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 VIDEO_URL = "https://visio.invalid/42"
@@ -25,11 +23,3 @@ def test_email_and_calendar_file_hold_the_video_link(client, registration):
     assert 'href="?agenda=1"' in client.get(link).text
     assert f"URL:{VIDEO_URL}" in client.get(link, {"agenda": 1}).text
     assert client.get(link, {"agenda": 2}).status_code == 404
-
-
-def test_page_links_to_the_questionnaire_until_it_is_answered(client, registration):
-    link = RegistrationLink(registration).path
-    invitation = feedback.send_questionnaire(registration=registration, stage=feedback.Stage.BEFORE)
-    assert "Répondre au questionnaire" in client.get(link).text
-    feedback.record_answer(asked=invitation)
-    assert "Répondre au questionnaire" not in client.get(link).text

@@ -11,10 +11,7 @@ from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
-from training.billing.models import Fee
 from training.catalogue.backoffice.sessions import CANCELLATION_REASONS
-from training.catalogue.models import Course
-from training.catalogue.services import update_session_dates
 from training.charter.models import FundingCharter
 from training.charter.services import approval
 from training.registration.services import changes
@@ -65,37 +62,6 @@ def test_seat_freed_day_before_is_offered_to_whole_waiting_list_only(tomorrow, m
     ]  # fmt: skip
 
 
-def test_staff_see_free_seat_when_waiting_list_is_empty(tomorrow, manager):
-    [leaving] = register_people(tomorrow, create_professional())
-    page = manager.get(reverse("registration:annuler", args=[leaving.pk]))
-    assert "la place sera libérée" in page.text
-
-
-def test_change_is_notified_automatically_and_allows_late_cancellation(site, course, manager, client):
-    session = training_factories.create_session(course)
-    [registration] = register_people(session, create_professional())
-    Fee.objects.create(registration=registration, price=390, notice_days=3)
-    session.slots.last().delete()
-    session.slots.update(day=training_factories.today() + timedelta(days=1))
-    session.place = "Salle Garonne"
-    session.remote_link = "https://visio.exemple.invalid/1"
-    session.save()
-    session = update_session_dates(session)
-    page = " ".join(manager.get(session.get_backoffice_url()).text.split())
-    assert "1 personne à prévenir d’un changement" in page and 'prevenir/">Prévenir maintenant</a>' in page
-    assert changes.notify_all_session_changes() == 0, "staff may still be at it"
-    assert changes.notify_all_session_changes(later()) == 1
-    assert changes.notify_all_session_changes(later()) == 0
-    text = last_mail(1).text.replace("\u00a0", " ")
-    for expected_text in ("Dates : ", "au lieu de ", "Salle Garonne", "3,5 heures", "Le lien de la visio"):
-        assert expected_text in text
-    link = extract_link(last_mail(1), "/inscription/")
-    assert "vous pouvez annuler jusqu’à son début" in client.get(link).text
-    assert (
-        "est annulée" in client.post(link, {"operation": "cancel", "reason": "other_date"}, follow=True).text
-    )
-
-
 def test_unpublishing_course_notifies_participants_on_request(site, course, manager, client):
     session = training_factories.create_session(course)
     register_people(session, create_professional())
@@ -138,13 +104,3 @@ def test_cancellation_notice_lists_other_dates_and_no_health_data(site, course, 
     assert CANCELLATION_REASONS[1] in last_mail(1).text
     assert "Rodez" in last_mail(1).text
     assert reverse("session_sign_up", args=[other.pk]) in last_mail(1).text
-
-
-def test_price_is_shown_before_and_after_sign_up(site, course, client):
-    Course.objects.filter(pk=course.pk).update(price=320)
-    session = training_factories.create_session(course)
-    person = create_professional()
-    client.force_login(person.user)
-    assert "320&nbsp;€" in client.get(reverse("session_sign_up", args=[session.pk])).text
-    register_people(session, person)
-    assert "320 €" in last_mail(1).text

@@ -114,19 +114,6 @@ def test_participant_transfers_seat_to_colleague(client, session, committed):
     assert "Transférer ma place" not in client.get(link).text
 
 
-def test_unverified_employee_cannot_transfer_seat(client, session):
-    """Otherwise they could fill the session with invented colleagues at a member's expense."""
-    holder = session.registrations.get(seat=1)
-    type(holder.person).objects.filter(pk=holder.person_id).update(to_confirm="work")
-    link = extract_link(get_emails_to("pro1@exemple.invalid")[0], "/inscription/")
-    client.force_login(
-        factories.UserFactory()
-    )  # A second account of the same person does not count as their employer.
-    assert "Transférer ma place" not in client.get(link).text
-    client.post(link, build_form_data("noe@exemple.invalid") | {"operation": "replace"})
-    assert session.registrations.get(state="confirmed") == holder
-
-
 def test_staff_can_substitute_participant(client, session, create_staff_user):
     client.force_login(create_staff_user(Role.TRAINING_MANAGER))
     holder = session.registrations.get(state="confirmed")

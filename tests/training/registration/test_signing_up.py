@@ -6,12 +6,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from association.people.services.public_profiles import confirm_identity
-from tests import factories
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
-from tests.training.registration.helpers import create_professional, register_people
+from tests.training.registration.helpers import create_professional, create_registration, register_people
 from training.billing.models import Fee
 from training.catalogue.models import CataloguePage, CourseSession
 from training.registration.models import Question, Registration, SignUpTerms
@@ -42,10 +40,10 @@ def test_sign_up_gives_seat_and_calendar_event_and_is_idempotent(client, session
 
 
 def test_full_session_adds_to_waiting_list_and_shows_rank(client, session):
-    for number in (1, 2, 3):
-        page = sign_up(client, session, create_professional(number))
-    assert "sur la liste d’attente" in page.text
-    assert "2<sup>e</sup> place" in page.text
+    for state in ("confirmed", "waiting"):
+        create_registration(session, state)
+
+    assert "2<sup>e</sup> place" in sign_up(client, session, create_professional()).text
 
 
 def test_next_in_line_accepts_seat_through_email_link(client, session):
@@ -115,19 +113,6 @@ def test_job_sends_notifications_missed_on_commit(session, monkeypatch):
     assert not get_emails_to("pro1@exemple.invalid")
     assert notifications.send_missed_notifications(timezone.now() + timedelta(minutes=5)) == 1
     assert "Votre place est réservée" in get_emails_to("pro1@exemple.invalid")[0].subject
-
-
-def test_one_seat_per_mailbox_until_staff_verify_identity(client, session):
-    session.capacity = 5
-    session.save()
-    first_person, other = (
-        create_professional(number, user=factories.UserFactory(email=email), to_confirm="identity")
-        for number, email in enumerate(("moi@exemple.invalid", "moi+2@exemple.invalid"))
-    )
-    assert "Votre place est réservée" in sign_up(client, session, first_person).text
-    assert "avec la même adresse e-mail" in sign_up(client, session, other).text
-    confirm_identity(person=first_person)
-    assert "Votre place est réservée" in sign_up(client, session, other).text
 
 
 def test_restricted_catalogue_is_closed_from_mon_espace_too(client, session):

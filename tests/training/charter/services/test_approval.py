@@ -237,3 +237,27 @@ def test_state_follows_the_allowed_actions_and_only_an_unsigned_charter_returns_
     assert reload(draft).state == "draft"
     with pytest.raises(ValueError, match="does not change"):
         transitions.reset_checks(FundingCharter(state="signed"))
+
+
+def test_signer_needs_an_address(draft):
+    with refused("Indiquez le nom"):
+        approval.name_signer(charter=draft, signer=replace(TREASURER, email=""))
+
+
+def test_link_opens_only_a_charter_that_was_sent_and_not_then_self_declared(submitted):
+    create_course("Autre", team=False)
+    assert list(approval.SigningLink.get_queryset()) == [submitted]
+    update(submitted, is_self_declared=True)
+    assert not approval.SigningLink.get_queryset()
+
+
+def test_first_publication_leaves_the_other_courses_online_and_is_announced_as_such(published, manager):
+    charter = complete_charter(create_course("Autre"), by=manager)
+    approval.name_signer(charter=charter, signer=TREASURER)
+    charter = approval.submit(charter=charter)
+    assert approval.propose_signer(FundingCharter(course=charter.course, pk=0), manager) == SIGNER
+    with record_effects() as effects:
+        approval.sign_and_publish(charter=charter, expected_checksum=read_charter(charter))
+    assert [reload(row).state for row in (published, charter)] == ["published"] * 2
+    assert effects.emails == [("charter.signed", TREASURER.email), TURN]
+    assert effects.messages[-1].subject.startswith("Page en ligne")

@@ -18,8 +18,14 @@ from tests.training.factories import (
 )
 from tests.training.rows import refused, reload, update
 from training.catalogue.models import CourseTrainer
+from training.charter.models import Funder, FundingCharter
 from training.charter.rules.independence import FunderContribution
-from training.charter.services import content, interests, texts, versions
+from training.charter.services import (
+    content,
+    interests,
+    texts,
+    versions,
+)
 from training.charter.services.content import latest_charter
 from training.charter.services.versions import open_version
 
@@ -113,3 +119,44 @@ def test_amendment_counts_instead_of_its_previous_version_even_under_another_pro
     amendment = update(open_version(course=published.course), budget=4000)
     assert content.build_checklist(amendment).shares.year.percentage == 25
     assert [content.get_previous_signed_version(row) for row in (amendment, published)] == [published, None]
+
+
+def test_signed_charter_keeps_its_text_its_funders_and_its_team(published):
+    Funder.objects.update(name="Association amie", siren="732829320")
+    newer = texts.adopt(text=texts.prepare(), on=today(), decision="CA")
+    texts.prepare()
+    charter = update(published, received={published.lines.get().reference: "1500.00"})
+    assert content.get_expected_text(charter) == published.text != newer
+    [line] = content.get_year_funding(charter)
+    assert (line["payer"], line["counted"]) == ("Laboratoire Exemple", "1500.00")
+    amendment = open_version(course=charter.course)
+    assert content.get_year_funding(amendment)[0]["counted"] == "1500.00"
+    InterestDeclaration.objects.update(declared_on=today() - DAY)
+    assert content.get_published_team(charter.course, charter.content) == charter.content["team"]
+
+
+def test_self_declared_team_gains_only_the_declarations_of_that_course_and_version(published):
+    member = {"name": published.interests.get().person.formal_name, "declared_on": ""}
+    other = create_course("Autre")
+
+    def get_team(course, version):
+        return content.get_published_team(course, {"reviewed_on": "", "version": version, "team": [member]})
+
+    assert get_team(published.course, 1) == [member | {"declared_on": today().isoformat(), "interests": []}]
+    assert get_team(published.course, 2) == get_team(other, 1) == [member]
+
+
+def test_only_a_company_counts_as_industry_and_is_named_as_the_largest_funder(draft):
+    agency = Funder.objects.create(name="Agence", kind="public", siren="130008048")
+    add_funding_line(draft.course, agency)
+    checklist = content.build_checklist(draft)
+    signed = content.build_content_to_sign(draft)
+    assert (checklist.industry, checklist.shares.largest_payer.payer) == (False, "")
+    assert (signed["largest_payer"], signed["funding"][0]["siren"]) == ("", "130008048")
+    update(agency, kind="industry")
+    assert content.build_checklist(draft).shares.largest_payer.payer == "Agence"
+
+
+def test_previous_signed_version_is_of_the_same_course(published):
+    other = latest_charter(create_course("Autre", team=False))
+    assert content.get_previous_signed_version(FundingCharter(course=other.course, version=2)) is None

@@ -8,11 +8,16 @@ from django.core.exceptions import ValidationError
 
 from cms.core.dated import today
 from tests.effects import record_effects
-from tests.training.factories import add_funding_line, create_funder
+from tests.training.factories import (
+    add_funding_line,
+    create_funder,
+    publish_next_charter,
+)
 from tests.training.rows import refused, reload, update
 from training.charter.services import (
     funding,
 )
+from training.charter.services.content import latest_charter
 
 
 def test_declared_budget_changes_only_with_a_public_reason_and_ticks_keep_their_author(submitted):
@@ -106,3 +111,12 @@ def test_removed_company_still_counts_until_it_is_known_to_have_paid_nothing(pub
         declare()
     update(published, received={line.reference: "0.00"})
     assert declare().nothing_received
+
+
+def test_line_keeps_its_reference_through_amendments_and_all_its_follow_up_needs_none(published):
+    reference = published.lines.get().reference
+    second = publish_next_charter(published.course)
+    line = second.lines.get()
+    funding.change_line(line=line, status="received", given_on=today(), filed_on=today(), filing="D-1")
+    assert latest_charter(published.course) == second
+    assert funding.change_line(line=line, amount=Decimal(5)).reference == reference

@@ -7,10 +7,16 @@ from cms.core.dated import today
 from tests import factories
 from tests.effects import record_effects
 from tests.training.charter.services.helpers import LINK
-from tests.training.factories import SIGNER, add_funding_line, create_funder
+from tests.training.factories import (
+    SIGNER,
+    add_funding_line,
+    create_funder,
+)
 from tests.training.rows import refused, reload
+from training.charter.models import Funder
 from training.charter.services import (
     interests,
+    texts,
 )
 from training.charter.services.funding_file import Examination, FundingRow, save_funding_file
 
@@ -68,3 +74,14 @@ def test_known_lines_are_changed_or_removed_and_only_some_roles_create_a_funder(
     assert not save().nothing_received
     with refused("Votre rôle"):
         save(rows=[build_row("Inconnu")])
+
+
+def test_statement_is_ignored_beside_one_company_which_accepts_each_new_text(submitted, manager):
+    texts.adopt(text=texts.prepare(), on=today(), decision="CA")
+    add_funding_line(submitted.course, create_funder("Agence", "public", signed=False))
+    acceptance = {"signed_on": today(), "signatory": "Claude Petit", "capacity": "directrice"}
+    row = build_row("Laboratoire Exemple", acceptance=acceptance)
+    charter = save_funding_file(
+        course=submitted.course, rows=[row], budget=submitted.budget, nothing_received=True, user=manager
+    )
+    assert (charter.nothing_received, Funder.objects.get(name=row.name).signatures.count()) == (False, 2)

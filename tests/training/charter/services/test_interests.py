@@ -11,13 +11,24 @@ from cms.core.dated import today
 from tests import factories
 from tests.effects import record_effects
 from tests.training.charter.services.helpers import LINK, TURN
-from tests.training.factories import create_course, create_trainer
+from tests.training.factories import (
+    add_funding_line,
+    create_course,
+    create_funder,
+    create_session,
+    create_trainer,
+)
 from tests.training.rows import refused, reload, update
 from training.catalogue.models import CourseTrainer
-from training.charter.services import content, interests, versions
+from training.charter.services import (
+    content,
+    interests,
+    versions,
+)
 from training.charter.services.content import latest_charter
 from training.charter.services.interests import InterestsLink
 from training.charter.services.self_declaration import publish_on_declaration
+from training.charter.services.versions import open_version
 
 DAY = timedelta(days=1)
 
@@ -176,3 +187,44 @@ def test_somebody_else_examines_the_declaration_that_they_read_and_mitigates_a_r
         ["charter.examine_interests"],
     )
     assert examine(relevance="none").mitigation == ""
+
+
+def test_preparers_of_a_course_with_a_funding_line_are_told_only_of_the_last_answer(draft):
+    CourseTrainer.objects.create(course=draft.course, trainer=create_trainer())
+    add_funding_line(versions.update_charter(course=draft.course).course, create_funder(signed=False))
+    draft.interests.update(asked_at=timezone.now())
+    emails = []
+    for interest in draft.interests.all():
+        with record_effects() as effects:
+            row = interests.answer_by_link(
+                interest=update(interest, email="a@chu.invalid"), nothing_to_declare=True
+            )
+        emails.append(effects.emails)
+    assert emails == [[], [TURN]]
+    assert row.declaration.declarant_email_hash
+
+
+@pytest.mark.parametrize(
+    ("days", "is_signed", "is_served"),
+    [(None, True, True), (0, True, True), (-1, True, False), (-1, False, True)],
+)
+def test_answer_serves_a_waiting_course_unless_it_is_published_and_over(
+    draft, manager, days, is_signed, is_served
+):
+    other = open_with_same_speaker(draft, "Autre")
+    if is_signed:
+        publish_on_declaration(charter=other, user=manager)
+    if days is not None:
+        create_session(other.course, days=days)
+    answer(draft)
+    assert bool(other.interests.get().declaration) == is_served
+
+
+def test_link_of_a_replaced_version_leads_to_the_same_person_and_course(published):
+    interest = published.interests.get()
+    CourseTrainer.objects.create(course=published.course, trainer=create_trainer(last_name="Zola"))
+    following = open_version(course=published.course).interests.get(person=interest.person)
+    update(open_with_same_speaker(published, "Autre"), version=9)
+    assert [InterestsLink.get_target(pk) for pk in (0, interest.pk)] == [None, interest]
+    update(published, state="amended")
+    assert InterestsLink.get_target(interest.pk) == following

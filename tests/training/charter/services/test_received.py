@@ -1,5 +1,6 @@
 """The amounts received, which count once a second person has confirmed them."""
 
+from decimal import Decimal
 from functools import partial
 
 import pytest
@@ -9,12 +10,19 @@ from tests import factories
 from tests.clock import advance_clock
 from tests.effects import record_effects
 from tests.training.charter.services.helpers import TURN
-from tests.training.factories import SIGNER, add_funding_line, create_funder
+from tests.training.factories import (
+    SIGNER,
+    create_course,
+    create_funder,
+    publish_with_charter,
+)
 from tests.training.rows import refused, reload, update
 from training.charter.models import FundingCharter
 from training.charter.rules.checksum import compute_checksum
-from training.charter.services import approval, received
-from training.charter.services.self_declaration import publish_on_declaration
+from training.charter.services import (
+    approval,
+    received,
+)
 from training.charter.services.versions import open_version
 
 
@@ -96,7 +104,23 @@ def test_only_a_signer_who_had_a_link_can_be_asked():
     assert [received.can_ask_signer(charter, None) for charter in charters] == [True, False, False]
 
 
-def test_public_grant_of_a_self_declared_course_needs_no_second_person(draft, manager):
-    grant = add_funding_line(draft.course, create_funder("Agence", "public", signed=False))
-    charter = reload(record(publish_on_declaration(charter=draft, user=manager), user=manager))
-    assert (charter.received, charter.received_pending) == ({grant.reference: "400.00"}, {})
+@pytest.mark.parametrize(
+    ("is_self_declared", "payers", "is_pending"),
+    [(True, ["Agence"], False), (True, ["Agence", "Alpha"], True), (False, ["Agence"], True)],
+)
+def test_amounts_count_at_once_only_for_a_self_declared_charter_and_without_a_company(
+    manager, is_self_declared, payers, is_pending
+):
+    sponsors = [create_funder("Alpha"), create_funder("Agence", "public", signed=False)]
+    charter = publish_with_charter(create_course(), payers=sponsors)
+    references = {line.funder.name: line.reference for line in charter.lines.all()}
+    earlier = {references["Alpha"]: "5.00"}
+    update(charter, is_self_declared=is_self_declared, received=earlier)
+    amounts = {references[payer]: "9.00" for payer in payers}
+    charter = received.record_received_amounts(
+        charter=charter, received={key: Decimal(9) for key in amounts}, source="Relevé"
+    )
+    assert bool(charter.received_pending) == is_pending
+    if is_pending:
+        charter = received.review_received_amounts(charter=charter, agrees=True)
+    assert charter.received == earlier | amounts

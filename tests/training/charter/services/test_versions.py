@@ -9,14 +9,24 @@ from association.people.models import InterestDeclaration
 from cms.core.dated import today
 from tests import factories
 from tests.effects import record_effects
-from tests.training.factories import create_bare_session, create_course, read_and_sign
+from tests.training.factories import (
+    create_bare_session,
+    create_course,
+    create_published_course,
+    read_and_sign,
+)
 from tests.training.rows import refused, reload, update
 from training.catalogue.models import CourseTrainer
 from training.charter.models import FundingCharter
-from training.charter.services import approval, versions, years
+from training.charter.services import (
+    approval,
+    interests,
+    versions,
+    years,
+)
 from training.charter.services.content import latest_charter
 from training.charter.services.self_declaration import publish_on_declaration
-from training.charter.services.turns import notify_preparers
+from training.charter.services.turns import get_preparer_ids, notify_preparers
 from training.charter.services.versions import open_version
 
 DAY = timedelta(days=1)
@@ -155,3 +165,25 @@ def test_turn_goes_to_the_preparers_who_may_edit_or_else_to_all_who_may(draft, m
         user.groups.set(manager.groups.all())
     assert notify(opened_by=colleague) == [colleague.email]
     assert notify(opened_by=factories.UserFactory()) == [colleague.email, manager.email]
+
+
+def test_change_to_a_charter_that_a_second_person_signed_is_never_published_at_once(manager):
+    course = create_published_course()
+    assert versions.update_charter(course=update(course, title="Autre titre")).state == "draft"
+
+
+def test_withdrawn_course_is_not_compared_with_the_charter_of_another(published):
+    other = update(create_published_course("Autre"), title="Autre titre")
+    approval.close(charter=latest_charter(other))
+    update(published.course, title="Pas signé")
+    assert versions.update_charter(course=other) is None
+
+
+def test_year_of_a_course_depends_only_on_its_own_sessions(draft):
+    create_bare_session(create_course("Autre", team=False), days=800)
+    assert years.get_funding_year(draft.course_id) == today().year
+
+
+def test_asking_for_declarations_does_not_make_a_preparer(draft, manager):
+    interests.request_missing_declarations(charter=draft, user=manager)
+    assert manager.pk not in get_preparer_ids(draft)

@@ -3,7 +3,7 @@
 from django.utils import timezone
 
 from tests.training.factories import create_two_day_session
-from tests.training.rows import create_seat
+from tests.training.rows import create_seat, update
 from training.registration.services.invitations import get_calendar_events, get_invitations
 from training.registration.services.notifications import get_session_snapshot
 
@@ -38,3 +38,11 @@ def test_invitations_cancel_lost_days_for_those_who_were_convened_until_the_sess
     ]
     stop_clock(lesson.ends_at)
     assert get_invitations(seats[0]) == []
+
+
+def test_each_day_has_its_own_video_link(course):
+    session = create_two_day_session(course, modality="remote", remote_link="https://visio.invalid/samedi")
+    update(session.slots.last(), modality="remote", remote_link="https://visio.invalid/dimanche")
+    seat = create_seat(session, "Aubry")
+    assert [url.rpartition("/")[2] for url in seat.connections] == ["samedi", "dimanche"]
+    assert [event.url for event in get_calendar_events(seat)] == list(seat.connections)
