@@ -1,4 +1,4 @@
-# `make help` lists the everyday commands. They need Python 3.11 or later, with venv and pip.
+# `make help` lists the everyday commands. They need Python 3.15 or later, with venv and pip.
 
 PYTHON ?= python3
 DEMO ?= 1
@@ -151,9 +151,7 @@ test-install: $(VENV)/.dev ## Install, upgrade, roll back, rename, restore and r
 	.ci/test-install $(ARGS)
 
 .PHONY: test-next
-test-next: ## Run the quick tests on the newest Django and Wagtail, in var/next (PYTHON=python3.12 or later)
-	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 12))' || \
-		{ echo "Django 6 needs Python 3.12 or later: make test-next PYTHON=python3.12"; exit 1; }
+test-next: ## Run the quick tests on the newest Django and Wagtail, in var/next
 	$(MAKE) $(IN_NEXT) $(NEXT)/venv/.dev
 	$(NEXT)/venv/bin/pip install --quiet --disable-pip-version-check --upgrade django wagtail
 	PYTEST_ADDOPTS="$(LIST_DEPRECATIONS)" $(MAKE) $(IN_NEXT) test
@@ -208,9 +206,8 @@ include benchmarks/benchmarks.mk
 
 APPS := association care cms knowledge newsletter observatory steering training
 COVERAGE := $(BIN)/coverage report --format=total --precision=1
-# Without the extras in the lock files, the pip of Debian 12 takes `willow[heif]` for a package that is not pinned.
-COMPILE := $(BIN)/uv pip compile --universal --python-version 3.11 --generate-hashes --quiet \
-	--no-header --no-annotate --no-strip-extras $(if $(UPGRADE),--upgrade)
+COMPILE := $(BIN)/uv pip compile --universal --python-version 3.15 --generate-hashes --quiet \
+	--no-header --no-annotate $(if $(UPGRADE),--upgrade)
 LOCK := $(COMPILE) pyproject.toml
 MYPY_REPORT := var/mypy.txt
 # mypy exits with the same code for known errors and for a crash: only its summary shows that it finished.
@@ -226,8 +223,8 @@ prepare: $(VENV)/.run
 	@$(MANAGE) prepare
 
 $(VENV)/bin/python:
-	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || \
-		{ echo "Maillage needs Python 3.11 or later: make run PYTHON=python3.12"; exit 1; }
+	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 15))' || \
+		{ echo "Maillage needs Python 3.15 or later: make run PYTHON=python3.15"; exit 1; }
 	$(PYTHON) -m venv $(VENV)
 
 $(VENV)/.run: requirements/base.txt | $(VENV)/bin/python
@@ -245,7 +242,7 @@ $(VENV)/.dev: requirements/dev.txt | $(VENV)/bin/python
 
 $(BIOME): .ci/biome/package-lock.json
 	@command -v npm >/dev/null || \
-		{ echo "Biome, the linter of JavaScript and CSS, is installed with npm: apt-get install npm"; exit 1; }
+		{ echo "Biome, the linter of JavaScript and CSS, is installed with npm, which comes with Node.js 26"; exit 1; }
 	npm ci --prefix .ci/biome --ignore-scripts --no-audit --no-fund
 	@touch $@
 

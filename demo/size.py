@@ -4,11 +4,8 @@ The small one has every role, module and scenario, and loads quickly. The full o
 history of a large regional network, for the benchmarks and the screenshots.
 """
 
-from typing import TypeVar
-
 from django.conf import settings
 
-Value = TypeVar("Value")
 SIZES = ("small", "full")
 
 
@@ -16,6 +13,6 @@ def is_full_size() -> bool:
     return settings.DEMO_SIZE == "full"
 
 
-def by_size(*, small: Value, full: Value) -> Value:
+def by_size[Value](*, small: Value, full: Value) -> Value:
     """Return the value for the size that is being loaded. As the bound of a slice, None keeps everything."""
     return full if is_full_size() else small

@@ -2,15 +2,13 @@
 
 from collections.abc import Callable
 from decimal import Decimal
-from typing import Any, TypeVar
+from typing import Any
 
 from django.core.validators import MinValueValidator
 from django.db import models
 
 from cms.core.french import euros
 from observatory.texts import validate_no_patient_data
-
-ModelT = TypeVar("ModelT", bound=models.Model)
 
 
 def long_text_field(name: str, *, blank: bool = True, **options: Any) -> models.TextField:
@@ -28,13 +26,13 @@ def amount_field(name: str, **options: Any) -> models.DecimalField:
     )
 
 
-def optional_foreign_key(
+def optional_foreign_key[ModelT: models.Model](
     model: type[ModelT] | str,
     name: str,
     on_delete: Callable = models.PROTECT,
     related_name: str = "+",
     **options: Any,
-) -> "models.ForeignKey[ModelT | None, ModelT | None]":
+) -> models.ForeignKey[ModelT | None, ModelT | None]:
     return models.ForeignKey(
         model, on_delete, null=True, blank=True, related_name=related_name, verbose_name=name, **options
     )

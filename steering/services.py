@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, TypeVar, cast
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.db.models import Model
@@ -17,11 +17,10 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-ModelT = TypeVar("ModelT", bound=Model)
 ChildRow = Attachment | Partner | Phase | Step
 
 
-def lock_record(record: ModelT) -> ModelT:
+def lock_record[ModelT: Model](record: ModelT) -> ModelT:
     """Return a fresh copy of a model instance, with its row locked until the end of the transaction."""
     return type(record)._default_manager.select_for_update(of=("self",)).get(pk=record.pk)
 

@@ -20,6 +20,7 @@ from hypothesis import settings as hypothesis_settings
 from cms.backoffice.views.inspection import RecordInspectView
 from cms.core import modules, shared_cache
 from cms.ops.installation.database import without_site_setup
+from cms.settings import base as base_settings
 from tests.chromium import CHROMIUM, launch_chromium
 from tests.clock import ForwardClockGuard, fixed_clock
 from tests.locks import refuse_invalid_locks
@@ -165,7 +166,7 @@ def _folders():
 @pytest.fixture(scope="session", autouse=True)
 def _mail_goes_to_the_outbox(django_test_environment):
     """Restore the project's e-mail backend, which Django's test runner replaces with its own."""
-    settings.EMAIL_BACKEND = "cms.mail.backend.EmailBackend"
+    settings.MAILERS = base_settings.MAILERS
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -59,7 +59,7 @@ def wait_until_writable(s3):
         try:
             bucket = s3.create_bucket(Bucket=get_random_string(12).lower())
             return bucket.put_object(Key="ready", Body=bytes(100_000))
-        except (BotoCoreError, ClientError):
+        except BotoCoreError, ClientError:
             if time.monotonic() > deadline:
                 raise
             time.sleep(0.3)

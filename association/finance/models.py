@@ -224,20 +224,20 @@ class Invoice(CustomerRecord):
         """The cent, if any, by which the total differs from net plus VAT. See `compute_vat()`."""
         return self.total - self.net - self.vat
 
-    def get_latest_version(self) -> "Invoice":
+    def get_latest_version(self) -> Invoice:
         """Return the last invoice of the same customer that replaces this one, or else this one."""
         successor = self.replaced_by
         if successor is None or successor.customer_key != self.customer_key:
             return self
         return successor.get_latest_version()
 
-    def has_same_customer(self, other: "Invoice") -> bool:
+    def has_same_customer(self, other: Invoice) -> bool:
         """Return whether two invoices go to one customer, whose SIRET outlasts a corrected name."""
         if self.customer_key == other.customer_key:
             return True
         return bool(self.siret) and self.siret == other.siret and not (self.person_id or other.person_id)
 
-    def get_own_replaced_invoices(self) -> list["Invoice"]:
+    def get_own_replaced_invoices(self) -> list[Invoice]:
         """Return the invoices that this one replaces and may name: those of its own customer."""
         return [old for old in self.replaced_invoices.order_by("pk") if self.has_same_customer(old)]
 

@@ -179,7 +179,7 @@ def receive_notification(request: HttpRequest) -> HttpResponse:
             read_soon(payment_number=int(notification["data"]["id"]))
             return HttpResponse()
         reference = UUID(str(notification["metadata"]["reference"]))
-    except (ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError):
+    except ValueError, LookupError, TypeError, AttributeError, OverflowError, RecursionError:
         return HttpResponse()
     checkouts = Checkout.objects.filter(reference=reference)
     if checkouts and is_rate_limited(request, "card_payment", key=str(reference)):

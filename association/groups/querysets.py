@@ -58,7 +58,7 @@ class WorkingGroupQuerySet(models.QuerySet):
         roles = self.model._meta.get_field("roles").related_model.Role
         return self._with_user_role(user, on, role__in=roles.member_roles())
 
-    def _roles(self) -> "GroupRoleQuerySet":
+    def _roles(self) -> GroupRoleQuerySet:
         return self.model._meta.get_field("roles").related_model.objects.all()
 
     def _with_user_role(self, user: User, on: date | None, **role: object) -> Self:

@@ -62,7 +62,7 @@ class NotificationResult:
         """Return whether there was anybody to notify, by e-mail or another way."""
         return bool(self.queued_count or self.without_email)
 
-    def __add__(self, other: "NotificationResult") -> "NotificationResult":
+    def __add__(self, other: NotificationResult) -> NotificationResult:
         return NotificationResult(
             self.meeting, self.queued_count + other.queued_count, self.without_email + other.without_email
         )

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from datetime import date
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from django.db.models import ForeignKey, Model, QuerySet
 
@@ -23,7 +23,6 @@ if TYPE_CHECKING:
     from association.people.models import Person, User
     from association.records.term_services import TermService
 
-Row = TypeVar("Row", bound=Model)
 DELETED_PLACE_MESSAGE = "Un de ses rôles dépendait d’une fiche qui a été supprimée depuis."
 
 
@@ -141,7 +140,9 @@ class TermDepartureHandler(DepartureHandler):
         return not type(row).objects.active().filter(**same_role).exclude(pk=row.pk).exists()
 
 
-def rebuild_row(model: type[Row], pk: int, values: Mapping[str, object], person: Person) -> Row | None:
+def rebuild_row[Row: Model](
+    model: type[Row], pk: int, values: Mapping[str, object], person: Person
+) -> Row | None:
     """Return, unsaved, the row of a person that `serialize_row()` described.
 
     Its foreign keys follow the merges made since. The result is None if a record that it needs was deleted.

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from contextlib import AbstractContextManager, nullcontext
 from copy import copy
 from datetime import date
-from typing import TYPE_CHECKING, Generic, TypeVar
+from typing import TYPE_CHECKING
 
 from django.db import transaction
 from django.db.models import Model, QuerySet
@@ -21,9 +21,6 @@ if TYPE_CHECKING:
     # The user model is in an app above this one. django-stubs knows it under this name.
     from django.contrib.auth.models import _User as User
 
-TermT = TypeVar("TermT", bound=Model)
-ParentT = TypeVar("ParentT", bound=Model)
-
 
 def get_remaining_terms(rows: Iterable[Model]) -> set[tuple[int, str, date, date | None]]:
     """Return the (person id, kind, start, end) of terms, with a past start replaced by today.
@@ -34,7 +31,7 @@ def get_remaining_terms(rows: Iterable[Model]) -> set[tuple[int, str, date, date
     return {(row.person_id, row.kind, max(row.start_on, today()), row.end_on) for row in rows}
 
 
-class TermService(Generic[TermT, ParentT]):
+class TermService[TermT: Model, ParentT: Model]:
     """The actions on one model of terms: representatives of members, roles in groups, or mandates on seats.
 
     A term belongs to a parent (an organisation, a group or a seat), and is checked against the other terms of

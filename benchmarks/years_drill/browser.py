@@ -31,7 +31,7 @@ MAX_ATTEMPTS = 5
 class Browser:
     """The browser of one person. With an `email`, it signs in and gives its password whenever asked."""
 
-    def __init__(self, drill: "Drill", name: str, number: int) -> None:
+    def __init__(self, drill: Drill, name: str, number: int) -> None:
         self.drill = drill
         self.name = name
         self.email = ""

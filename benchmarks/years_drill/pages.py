@@ -121,7 +121,7 @@ class Button:
 class Form:
     """A form of a page, whose method is POST."""
 
-    def __init__(self, page: "Page", element: HtmlElement) -> None:
+    def __init__(self, page: Page, element: HtmlElement) -> None:
         self.page = page
         self.element = element
         self.action = urljoin(page.url, element.get("action", "")).partition("#")[0]

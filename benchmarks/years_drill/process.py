@@ -50,7 +50,7 @@ def install() -> None:
 
 
 @contextmanager
-def start_drill(*, seed: int, months: int, verbose: bool = False) -> Iterator["Drill"]:
+def start_drill(*, seed: int, months: int, verbose: bool = False) -> Iterator[Drill]:
     """Set Django up on the first morning, and yield a drill that has nothing scheduled yet."""
     seed_system_randomness(seed)
     move_database_clock()

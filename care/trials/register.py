@@ -393,7 +393,7 @@ def read_file(content: bytes, departments: Collection[str]) -> Reading:
     """
     try:
         document = json.loads(content)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise BusinessRuleError(
             "Ce fichier n’est pas un fichier JSON entier. Téléchargez-le à nouveau, au format JSON, "
             "sans le compresser."

@@ -71,7 +71,7 @@ def reencode_image(content: bytes) -> bytes | None:
     """
     try:
         image: Image.Image = Image.open(BytesIO(content), formats=ALLOWED_IMAGE_FORMATS)
-    except (Image.DecompressionBombWarning, Image.DecompressionBombError):
+    except Image.DecompressionBombWarning, Image.DecompressionBombError:
         return None
     image_format = _get_stored_format(image)
     pixels = image.width * image.height

@@ -150,7 +150,7 @@ def file_may_mention(batch: ImportBatch, mentions: Mentions) -> bool:
     try:
         with batch.file.open("rb") as file:
             return has_row(file.read(), lambda cells: mentions.occurs_in(cells, match_split_names=True))
-    except (BusinessRuleError, OSError):
+    except BusinessRuleError, OSError:
         return True
 
 

@@ -7,7 +7,7 @@ class SiteHistoryView(LogEntriesView):
     def get_filtered_queryset(self):
         """Clear the ordering of the inner union, which exists because our audit log is a third log model.
 
-        Since Django 6.1 that union takes the default ordering of its model, which SQLite refuses.
+        That union takes the default ordering of its model, which SQLite refuses.
         """
         entries = super().get_filtered_queryset()
         entries.query.clear_ordering(force=True)

@@ -2,9 +2,6 @@
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import Generic, TypeVar
-
-Item = TypeVar("Item")
 
 
 class BusinessRuleError(Exception):
@@ -34,14 +31,14 @@ def get_refusal(guard: Callable[..., object], *args: object, **kwargs: object) -
 
 
 @dataclass(frozen=True)
-class BatchOutcome(Generic[Item]):
+class BatchOutcome[Item]:
     """The records that succeeded, and a (record, error message) pair for each one that was refused."""
 
     done: list[Item]
     refused: list[tuple[Item, str]]
 
 
-def apply_to_each(records: Iterable[Item], action: Callable[[Item], object]) -> BatchOutcome[Item]:
+def apply_to_each[Item](records: Iterable[Item], action: Callable[[Item], object]) -> BatchOutcome[Item]:
     """Call an action on each record, and continue when it raises BusinessRuleError.
 
     The caller should show the error messages. Otherwise the user thinks that there was nothing to do.

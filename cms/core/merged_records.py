@@ -6,11 +6,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import TypeVar
 
 from django.db.models import Model, QuerySet
-
-Record = TypeVar("Record", bound=Model)
 
 _resolvers = []
 
@@ -31,7 +28,7 @@ def get_successor_pk(model: type[Model], pk: int | str) -> int | None:
     )
 
 
-def get_record_or_successor(queryset: QuerySet[Record], pk: int) -> Record | None:
+def get_record_or_successor[Record: Model](queryset: QuerySet[Record], pk: int) -> Record | None:
     """Return the row of a queryset that has this primary key, or the row it was merged into, or None."""
     if record := queryset.filter(pk=pk).first():
         return record

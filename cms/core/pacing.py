@@ -2,15 +2,13 @@
 
 import time
 from collections.abc import Iterable, Iterator
-from typing import TypeVar
 
 from django.db import connection
 
-Item = TypeVar("Item")
 PAUSE_SECONDS = 0.005
 
 
-def pace(items: Iterable[Item]) -> Iterator[Item]:
+def pace[Item](items: Iterable[Item]) -> Iterator[Item]:
     """Yield each item, and pause after it on SQLite unless a transaction is still open.
 
     SQLite has no queue of writers: one that waits tries again about ten times a second, and would never find

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TypeVar
-
 from django.db.models import Model, QuerySet
 from django.urls import register_converter
 from django.urls.converters import IntConverter
 
 from cms.core.errors import BusinessRuleError
-
-Record = TypeVar("Record", bound=Model)
 
 
 class RecordConverter(IntConverter):
@@ -31,7 +27,9 @@ def parse_pk(text: str | None) -> int | None:
     return int(text) if text and text.isdecimal() and len(text) < 19 else None
 
 
-def get_submitted_record(queryset: QuerySet[Record], raw_pk: str | None, error_message: str) -> Record:
+def get_submitted_record[Record: Model](
+    queryset: QuerySet[Record], raw_pk: str | None, error_message: str
+) -> Record:
     """Return the record of a queryset whose primary key was submitted.
 
     Raises:

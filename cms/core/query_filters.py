@@ -5,13 +5,10 @@ with a page that says why there is no result.
 """
 
 from collections.abc import Callable, Iterable
-from typing import TypeVar
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils.deprecation import MiddlewareMixin
-
-Choice = TypeVar("Choice")
 
 
 class UnknownChoiceError(Exception):
@@ -22,7 +19,7 @@ def format_unknown_choice(label: str) -> str:
     return f"Le filtre « {label} » demande une valeur qui n’existe pas, ou qui n’est plus proposée."
 
 
-def get_chosen(
+def get_chosen[Choice](
     label: str, value: str | None, choices: Iterable[Choice], key: Callable[[Choice], str] = str
 ) -> Choice | None:
     """Return the choice whose key is the value of a query parameter, or None if the parameter is empty.

@@ -75,7 +75,7 @@ class Typesetter:
         try:
             _send((arguments, MAX_MEMORY_BYTES, MAX_SECONDS), stdin)
             document, error, resident_bytes = pickle.load(stdout)  # noqa: S301 (our own process)
-        except (EOFError, OSError, pickle.UnpicklingError):
+        except EOFError, OSError, pickle.UnpicklingError:
             raise TypesettingLimitError("Typst was stopped") from None
         finally:
             # After a failure, an unread response would be mistaken for that of the next document.

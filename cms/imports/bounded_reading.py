@@ -18,13 +18,11 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import NoReturn, TypeVar
+from typing import NoReturn
 
 from cms.core.cleaners import fold_text
 from cms.core.errors import BusinessRuleError
 from cms.core.upload_limits import MEGABYTE
-
-Result = TypeVar("Result")
 
 
 @dataclass(frozen=True)
@@ -57,7 +55,7 @@ class ReaderBusyError(BusinessRuleError):
     """The error raised when too many files are being read. This file was not examined and may be valid."""
 
 
-def read_with_limits(limits: ResourceLimits, read: Callable[[], Result]) -> Result:
+def read_with_limits[Result](limits: ResourceLimits, read: Callable[[], Result]) -> Result:
     """Call read() in a child process, and return its result or raise its exception.
 
     read() must not use the database, and its result must be picklable.

@@ -133,7 +133,7 @@ class LimitedGzipReader(io.RawIOBase):
         size = MEGABYTE if size is None or size < 0 else min(size, MEGABYTE)
         try:
             data = self._source.read(size)
-        except (EOFError, OSError, zlib.error):
+        except EOFError, OSError, zlib.error:
             raise BusinessRuleError(
                 "Ce fichier compressé est incomplet ou endommagé : téléchargez-le à nouveau."
             ) from None

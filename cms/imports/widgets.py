@@ -12,7 +12,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
 from difflib import SequenceMatcher
-from typing import Any, Self, TypeVar, cast
+from typing import Any, Self, cast
 
 from django.db.models import Model, TextChoices
 from import_export.widgets import Widget
@@ -20,8 +20,6 @@ from import_export.widgets import Widget
 from cms.core.date_input import normalize_date_input
 from cms.core.french import UNKNOWN_DATE
 from cms.imports.columns import normalise_label
-
-Value = TypeVar("Value")
 
 FRENCH_DATE_PATTERN = re.compile(r"(\d{1,2})/(\d{1,2})/(\d{4}|\d{2})")
 ISO_DATE_PATTERN = re.compile(r"(\d{4})-(\d{2})-(\d{2})")
@@ -108,7 +106,7 @@ def stem_french_words(text: str) -> str:
     return re.sub(r"(?<=\w\w)(?:(?<=n)n)?e{0,2}s?\b", "", words)
 
 
-def find_by_stem(text: str, values: Mapping[str, Value]) -> Value | None:
+def find_by_stem[Value](text: str, values: Mapping[str, Value]) -> Value | None:
     """Look up a text in {normalised text: value}, ignoring gender and number if it has no exact match.
 
     Raises:

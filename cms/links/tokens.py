@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
-from typing import Any, Generic, Protocol, Self, TypeVar, cast
+from typing import Any, Protocol, Self, TypeVar, cast
 
 from django.conf import settings
 from django.core import signing
@@ -38,7 +38,7 @@ Recipient = Person | str | None
 Target = TypeVar("Target", bound=Model)
 
 
-class PersonalLink(Generic[Target]):
+class PersonalLink[Target: Model]:
     """A link that lets one recipient act on one record, its target.
 
     `SomeLink(target).url` makes a link, and `SomeLink.load(token)` verifies one. A link of any purpose ends

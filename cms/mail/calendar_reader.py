@@ -60,7 +60,7 @@ def parse_reply(email: Message) -> CalendarReply | None:
         return None
     try:
         return _parse_calendar(text)
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return None
 
 

@@ -161,7 +161,7 @@ class Message(QueuedEmail):
         """Whether the message is confidential and its body has been erased, so it cannot be resent."""
         return self.is_secret and not self.text
 
-    def get_attachments(self) -> models.QuerySet["Attachment"]:
+    def get_attachments(self) -> models.QuerySet[Attachment]:
         """Return the message's own files, and those that all the messages of its related record share."""
         if not self.related_record:
             return self.attachments.all()

@@ -15,7 +15,7 @@ import random
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Sequence
 from datetime import timedelta
-from typing import Generic, NamedTuple, TypeVar, cast
+from typing import NamedTuple, cast
 
 from django.conf import settings
 from django.db import transaction
@@ -27,8 +27,6 @@ from cms.mail import journal, transports
 from cms.mail.bounce_reports import BounceKind, classify_failure
 from cms.mail.models import QueuedEmail, State
 from cms.mail.rules import get_hold_delay, get_retry_delay, is_permanent_failure
-
-Row = TypeVar("Row", bound=QueuedEmail)
 
 #: The queues by name. Each app registers its own in tasks.py.
 QUEUES_BY_NAME: dict[str, MailQueue] = {}
@@ -53,7 +51,7 @@ def get_sending_lease() -> int:
     return settings.OUTBOX_REPLY_TIMEOUT + 60
 
 
-class MailQueue(ABC, Generic[Row]):
+class MailQueue[Row: QueuedEmail](ABC):
     """A table of e-mails to send, with one row for each recipient.
 
     In every method, `owner` is the identifier of the sender that holds the rows.
@@ -97,10 +95,10 @@ class MailQueue(ABC, Generic[Row]):
         """Return the SMTP connections that one sender uses side by side."""
         return [transports.make_transport()]
 
-    def after_batch(self, rows: Sequence[Row]) -> None:
+    def after_batch(self, rows: Sequence[Row]) -> None:  # noqa: B027 (optional)
         """Run after each batch of claimed rows has been sent."""
 
-    def run_housekeeping(self) -> None:
+    def run_housekeeping(self) -> None:  # noqa: B027 (optional)
         """Run when the queue is drained, and every minute until then."""
 
     @property

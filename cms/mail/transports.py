@@ -284,7 +284,7 @@ class SmtpTransport:
             return
         try:
             self._session.rset()
-        except (smtplib.SMTPException, OSError):
+        except smtplib.SMTPException, OSError:
             self.drop()
 
 

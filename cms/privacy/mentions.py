@@ -195,7 +195,7 @@ class Mentions:
             try:
                 with transaction.atomic():
                     count += rows.model._base_manager.filter(pk=row.pk).update(**values)
-            except (DataError, IntegrityError):
+            except DataError, IntegrityError:
                 logger.error(
                     "Une donnée n’a pas pu être anonymisée (ligne %s de %s)", row.pk, row._meta.label
                 )
@@ -277,7 +277,7 @@ def _try_parse_json(value: object) -> dict | list | None:
         return None
     try:
         return json.loads(value, object_pairs_hook=_dict_or_pairs)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
 
 

@@ -15,10 +15,8 @@ from typing import TypeVar
 
 from dateutil.relativedelta import relativedelta
 
-Name = TypeVar("Name")
 
-
-def get_due_reminder(
+def get_due_reminder[Name](
     schedule: Mapping[Name, timedelta | relativedelta],
     deadline: date,
     on: date,

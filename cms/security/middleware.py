@@ -78,7 +78,7 @@ class MalformedRequestMiddleware(MiddlewareMixin):
         """
         try:
             _ = request.GET, request.accepted_types
-        except (LookupError, TypeError, ValueError):
+        except LookupError, TypeError, ValueError:
             raise BadRequest("The Accept header is malformed.") from None
 
     def process_exception(self, request: HttpRequest, error: Exception) -> None:

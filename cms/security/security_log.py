@@ -70,7 +70,7 @@ def get_request_ip(request: HttpRequest) -> str | None:
     """Return the client's IP address, or None if there is none, as behind a Unix socket."""
     try:
         return str(ip_address(get_adapter().get_client_ip(request)))
-    except (PermissionDenied, ValueError):
+    except PermissionDenied, ValueError:
         return None
 
 

@@ -326,8 +326,8 @@ STORAGES = {
 }
 
 # Every e-mail goes through the outbox, including those of allauth, Wagtail and Django.
-EMAIL_BACKEND = "cms.mail.backend.EmailBackend"
-# The mail server. Django's own EMAIL_HOST and related settings are deprecated since 6.1.
+MAILERS = {"default": {"BACKEND": "cms.mail.backend.EmailBackend"}}
+# The mail server, to which the outbox sends.
 _smtp_url = env.str("EMAIL_URL", default="") or "smtp://localhost:25"
 _smtp = env.email_url_config(_smtp_url)
 SMTP_HOST = _smtp["EMAIL_HOST"]

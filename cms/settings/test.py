@@ -48,3 +48,6 @@ LOGGING["root"]["level"] = "WARNING"
 LOGGING["loggers"]["django.request"]["level"] = "CRITICAL"
 # With autosave, whether a draft is saved before the form is submitted would depend on the machine's speed.
 WAGTAIL_AUTOSAVE_INTERVAL = 0
+# No test may call a real service, whatever the code does. Those that need one start a stand-in.
+HELLOASSO_URL = ""
+TRIAL_REGISTER_URL = ""

@@ -70,12 +70,12 @@ class NumberedTitle:
         is_on_a_scale = self.number.isdecimal() or set(self.number) <= {"I", "V"}
         return not self.word and is_on_a_scale and ":" in self.separator
 
-    def follows(self, other: "NumberedTitle | None") -> bool:
+    def follows(self, other: NumberedTitle | None) -> bool:
         if other is None or other.parts[:-1] != self.parts[:-1]:
             return False
         return any(rank - 1 in other.ranks for rank in self.ranks)
 
-    def extends(self, other: "NumberedTitle | None") -> bool:
+    def extends(self, other: NumberedTitle | None) -> bool:
         return other is not None and self.parts[:-1] == other.parts
 
 

@@ -26,7 +26,7 @@ class Quantity:
     unit: str
     text: str = field(compare=False)
 
-    def matches(self, other: "Quantity") -> bool:
+    def matches(self, other: Quantity) -> bool:
         """Return whether both may be the same. Tables and trees omit units, but one digit says too little."""
         if self.number != other.number:
             return False

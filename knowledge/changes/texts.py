@@ -59,7 +59,7 @@ class TextSection:
     number: str = ""
     #: The word before its number, such as "chapitre".
     number_word: str = ""
-    parent: "TextSection | None" = None
+    parent: TextSection | None = None
     #: Whether an author wrote the heading. Any other section is the same as long as it keeps its title.
     is_heading: bool = False
 

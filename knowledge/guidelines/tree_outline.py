@@ -55,13 +55,13 @@ class TreeNode:
     line: int
     text: str
     answer: str = ""
-    branches: list["TreeNode"] = field(default_factory=list)
+    branches: list[TreeNode] = field(default_factory=list)
     name: str = ""
     steps: list[str] = field(default_factory=list)
-    continuation: "TreeNode | None" = None
-    common_parts: list["TreeNode"] = field(default_factory=list)
+    continuation: TreeNode | None = None
+    common_parts: list[TreeNode] = field(default_factory=list)
 
-    def get_conclusions(self) -> list["TreeNode"]:
+    def get_conclusions(self) -> list[TreeNode]:
         """Return the ends of this node's branches, without following them into common parts."""
         return [end for branch in self.branches for end in branch.get_conclusions()] or [self]
 

@@ -56,7 +56,7 @@ def _parse_json_entries(content: bytes) -> list[tuple] | None:
     """Return [(link, title, text, date)] for a JSON Feed, or None if the content is not one."""
     try:
         feed = json.loads(content)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
     if not isinstance(feed, dict) or "jsonfeed.org" not in str(feed.get("version")):
         return None
@@ -110,5 +110,5 @@ def _get_date(entry: dict) -> date | None:
     try:
         year, month, day, hour, minute = utc_time[:5]
         return timezone.localdate(datetime(year, month, day, hour, minute, tzinfo=UTC))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None

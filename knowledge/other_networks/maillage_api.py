@@ -49,7 +49,7 @@ def parse_api_response(kind: SharedItem.Kind, content: bytes, base_url: str) -> 
         entries = json.loads(content)["items"][:API_PAGE_SIZE]
         items = [_parse_item(kind, entry, base_url) for entry in entries]
         return [item for item in items if item.url and item.title]
-    except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
+    except ValueError, KeyError, TypeError, AttributeError, RecursionError:
         return None
 
 

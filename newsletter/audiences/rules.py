@@ -15,12 +15,10 @@ as lines, read from the top:
 import re
 from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
-from typing import TypeVar
 
 AND = "and"
 OR = "or"
 EXCEPT = "except"
-Result = TypeVar("Result")
 
 
 def build_condition_tree(lines: Iterable[dict]) -> dict:
@@ -48,7 +46,7 @@ def build_condition_tree(lines: Iterable[dict]) -> dict:
     return {"all": [{"any": alternatives} if alternatives else everybody, {"not": {"any": exclusions}}]}
 
 
-def evaluate_tree(
+def evaluate_tree[Result](
     tree: dict,
     condition: Callable[[str, list[str]], Result],
     match_all: Callable[[list[Result]], Result],

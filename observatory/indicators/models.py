@@ -27,7 +27,7 @@ def amount_field(name: str, **options: Any) -> models.DecimalField:
     )
 
 
-def adoption_meeting_field(name: str) -> "models.ForeignKey[GroupMeeting | None, GroupMeeting | None]":
+def adoption_meeting_field(name: str) -> models.ForeignKey[GroupMeeting | None, GroupMeeting | None]:
     """Return an optional foreign key to a working group's meeting that was held."""
     return models.ForeignKey(
         GroupMeeting, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name=name,
@@ -109,7 +109,7 @@ class Indicator(models.Model):
     def __str__(self) -> str:
         return self.label
 
-    def get_definition(self, year: int) -> "Definition | None":
+    def get_definition(self, year: int) -> Definition | None:
         """Return the definition in force in a year, or else the earliest one, or None if there is none."""
         definitions = list(self.definitions.all())
         for definition in reversed(definitions):

@@ -68,7 +68,7 @@ class CycleQuerySet(models.QuerySet):
         """Annotate how many organisations were `asked`, and how many have `answered`."""
         return self.annotate(asked=models.Count("answers"), answered=models.Count("answers__answered_at"))
 
-    def current(self) -> "Cycle | None":
+    def current(self) -> Cycle | None:
         """Return the cycle that accepts answers: the latest, until its synthesis is first published."""
         latest = self.first()
         return latest if latest and not latest.figures else None

@@ -75,7 +75,7 @@ class CountsQuerySet(models.QuerySet):
         return self.filter(replaced_by=None)
 
 
-def count_field(name: str) -> "models.PositiveIntegerField[int | None, int | None]":
+def count_field(name: str) -> models.PositiveIntegerField[int | None, int | None]:
     return models.PositiveIntegerField(name, null=True)
 
 

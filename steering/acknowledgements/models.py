@@ -97,7 +97,7 @@ class Acknowledgement(models.Model):
         AcknowledgementRound, models.CASCADE, related_name="acknowledgements", verbose_name="demande"
     )
     person = optional_foreign_key(Person, "personne", models.CASCADE)
-    account: "models.ForeignKey[User | None, User | None]" = optional_foreign_key(
+    account: models.ForeignKey[User | None, User | None] = optional_foreign_key(
         settings.AUTH_USER_MODEL, "compte", models.CASCADE
     )
     read_on = models.DateField("lu le", null=True)

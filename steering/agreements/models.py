@@ -35,7 +35,7 @@ class AgreementQuerySet(models.QuerySet):
         on = today()
         return self.filter(Q(last_on=None) | Q(last_on__gte=on) | Q(renews_tacitly=True), start_on__lte=on)
 
-    def to_renew(self) -> list["Agreement"]:
+    def to_renew(self) -> list[Agreement]:
         """Return the agreements whose end is near or past, with no decision yet about renewal."""
         undecided = self.filter(last_on__isnull=False, not_renewed=False, renewal=None).order_by("last_on")
         return [agreement for agreement in undecided if agreement.renewal_alert_level]
@@ -74,7 +74,7 @@ class Agreement(DetailPageMixin, models.Model):
     purpose = long_text_field("objet")
     procedure = long_text_field("en pratique", help_text="Contacts, horaires et modalités.")
     amount = amount_field("montant, en euros")
-    project: "models.ForeignKey[Project | None, Project | None]" = optional_foreign_key(
+    project: models.ForeignKey[Project | None, Project | None] = optional_foreign_key(
         "steering.Project", "projet", related_name="agreements"
     )
     decision = optional_foreign_key(Resolution, "décision", help_text="Une résolution adoptée en séance.")

@@ -62,7 +62,7 @@ class PublicationScheduleQuerySet(models.QuerySet):
             )
         )
 
-    def due(self) -> list["PublicationSchedule"]:
+    def due(self) -> list[PublicationSchedule]:
         """Return the schedules that are due today or overdue."""
         return [schedule for schedule in self.with_last() if schedule.due_on and schedule.due_on <= today()]
 

@@ -6,12 +6,6 @@ from tests.public_site import make_site, make_territory
 from tests.shared_fixtures import shared_fixture
 
 
-@pytest.fixture(autouse=True)
-def _register_has_no_address(settings):
-    """Let no test call the real register of trials, whatever the code does. See `serve_register()`."""
-    settings.TRIAL_REGISTER_URL = ""
-
-
 @pytest.fixture
 def clock():
     """Time set to Monday 1 March 2027 at 09:00. Use clock.move_to() to change it."""

@@ -125,7 +125,8 @@ def compare_after_insertion(random, heading, sentence):
     bodies = []
     for version in (titles, [*titles[:place], "Nouveauté", *titles[place:]]):
         numbers = [format_number(rank + 1, kind) for rank in range(len(version))]
-        chapters = map("<h2>{}</h2><p>{}</p>".format, map(heading.format, numbers, version), version)
+        headings = map(heading.format, numbers, version, strict=True)
+        chapters = map("<h2>{}</h2><p>{}</p>".format, headings, version, strict=True)
         bodies.append(f"<p>{sentence.format(numbers[-1])}</p>{''.join(chapters)}")
     return [passage for passage in compare_bodies(*bodies).passages if "Nouveauté" not in passage.after_html]
 

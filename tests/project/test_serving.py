@@ -71,7 +71,7 @@ def health(port):
             return json.load(response)
     except HTTPError as error:
         return json.load(error)
-    except (URLError, ConnectionError, TimeoutError):
+    except URLError, ConnectionError, TimeoutError:
         return None
 
 

@@ -117,7 +117,7 @@ def _get_explanation(response: Response | None) -> str:
         else:
             names = ("code", "message", "error", "error_description")
             parts = [error[name] for error in errors or [answer] for name in names if error.get(name)]
-    except (ValueError, AttributeError, TypeError):
+    except ValueError, AttributeError, TypeError:
         return ""
     text = " ".join(map(str, parts))
     for key in (settings.HELLOASSO_CLIENT_SECRET, settings.HELLOASSO_CLIENT_ID):

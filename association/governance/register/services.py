@@ -145,6 +145,6 @@ def _load_chain_entry(row: RegisterEntry) -> ChainEntry:
     try:
         with row.meeting.minutes.open("rb") as file:
             content = file.read()
-    except (FileNotFoundError, ValueError):  # The file is missing from the storage, or the field is empty.
+    except FileNotFoundError, ValueError:  # The file is missing from the storage, or the field is empty.
         content = None
     return ChainEntry(str(row), row.position, row.record, row.seal, content)

@@ -125,7 +125,7 @@ def iter_legal_entities(file: File, error_message: str) -> Iterator[tuple[int, J
             if not isinstance(entry, dict):
                 raise BusinessRuleError(error_message)
             yield position, JsonNode(entry)
-    except (ijson.JSONError, ValueError, RecursionError, OverflowError):
+    except ijson.JSONError, ValueError, RecursionError, OverflowError:
         progress = f" après {position} entités juridiques" if position else ""
         raise BusinessRuleError(
             f"Ce fichier JSON est incomplet ou endommagé{progress} : téléchargez-le à nouveau."

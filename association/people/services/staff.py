@@ -12,7 +12,6 @@ from __future__ import annotations
 
 from datetime import date
 from itertools import chain
-from typing import TypeVar
 
 from allauth.account.models import EmailAddress
 from allauth.usersessions.models import UserSession
@@ -37,7 +36,6 @@ MAX_SESSIONS_PER_USER = 30
 ACCESS_CHANGED_MESSAGE = "L’accès à ce compte vient de changer : reconnectez-vous."
 
 #: The user who performs an action. Some actions also accept None, for a management command.
-Actor = TypeVar("Actor", User, User | None)
 
 
 def get_roles(user: User, on: date | None = None) -> set[str]:
@@ -390,7 +388,7 @@ def lock_staff() -> None:
     list(Group.objects.select_for_update().filter(name=Role.NETWORK_ADMINISTRATOR.label))
 
 
-def lock_accounts(user: User, by: Actor) -> tuple[User, Actor]:
+def lock_accounts[Actor: (User, User | None)](user: User, by: Actor) -> tuple[User, Actor]:
     """Take the staff lock, then lock and return fresh copies of both accounts.
 
     Raises:

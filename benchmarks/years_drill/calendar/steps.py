@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from datetime import date, datetime, time
-from typing import Any, TypeVar
+from typing import Any
 
 from django.urls import reverse
 from django.utils import timezone
@@ -10,8 +10,6 @@ from django.utils import timezone
 from benchmarks.years_drill.browser import Browser
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.pages import Page, Refused
-
-Item = TypeVar("Item")
 
 
 def plan_step(drill: Drill, when: date | datetime, step: Callable[..., object], *arguments: object) -> None:
@@ -62,7 +60,7 @@ def press(browser: Browser, path: str, data: dict[str, Any]) -> Page:
     return page
 
 
-def choose(drill: Drill, items: Iterable[Item], what: str) -> Item:
+def choose[Item](drill: Drill, items: Iterable[Item], what: str) -> Item:
     """Return one of these ordered items at random, or raise `Refused` if there is none."""
     if not (candidates := list(items)):
         raise Refused(f"There is no {what}.")

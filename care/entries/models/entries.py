@@ -1,7 +1,7 @@
 """The base model of directory entries, their confirmations, and the directory settings."""
 
 from datetime import date
-from typing import Any, ClassVar, TypeVar
+from typing import Any, ClassVar
 
 from django import forms
 from django.db import models
@@ -134,7 +134,7 @@ class Entry(models.Model):
         return True
 
     @property
-    def specific(self) -> "Entry":
+    def specific(self) -> Entry:
         """This entry as an instance of its directory's subclass."""
         return self if self._meta.model_name == self.directory else getattr(self, self.directory)
 
@@ -231,9 +231,6 @@ class Entry(models.Model):
 
     def get_backoffice_url(self) -> str:
         return reverse(f"{self.directory}:inspect", args=[self.pk])
-
-
-EntryT = TypeVar("EntryT", bound=Entry)
 
 
 class EntryConfirmation(models.Model):

@@ -64,7 +64,7 @@ class RecordTable(Table):
         return [Column.Header(column) for column in self.aligned_columns]
 
     def render_rows(self) -> SafeString:
-        rows = map(self._render_row, self.data, self.values)
+        rows = map(self._render_row, self.data, self.values, strict=True)
         return mark_safe("".join(rows))  # noqa: S308 (every value is escaped)
 
     def export_rows(self) -> Iterator[list]:

@@ -322,5 +322,5 @@ def _translate_read_errors() -> Iterator[None]:
     """Convert read errors into a BackupError that reports a damaged archive."""
     try:
         yield
-    except (tarfile.TarError, ValueError, KeyError, TypeError, AttributeError, EOFError):
+    except tarfile.TarError, ValueError, KeyError, TypeError, AttributeError, EOFError:
         raise BackupError(DAMAGED_MESSAGE) from None

@@ -99,7 +99,7 @@ def _decrypt(source: BinaryIO, target: BinaryIO, key: Path | None) -> None:
         identities = [
             pyrage.x25519.Identity.from_str(line) for line in lines if line.startswith("AGE-SECRET")
         ]
-    except (OSError, UnicodeDecodeError, pyrage.IdentityError):
+    except OSError, UnicodeDecodeError, pyrage.IdentityError:
         identities = []
     if not identities:
         raise BackupError(f"{key} n’est pas le fichier d’une clé privée d’age.")

@@ -5,6 +5,5 @@ app goes on from an empty migration named "baseline". After the last migration, 
 the cache table, the roles, the reference data and the first pages, which follow the code and the settings.
 
 Each later operation slows every new database. When that matters, write another baseline, with an empty
-migration for each app. It replaces the first one, all that the first replaces, and the later migrations. Put
-it in an app that comes after this one in INSTALLED_APPS: Django 5.2 resolves replacements in that order.
+migration for each app. It replaces the first one and the later migrations.
 """

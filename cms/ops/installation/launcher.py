@@ -139,7 +139,7 @@ def _is_answering(host: str, port: int) -> bool:
     try:
         connection.request("GET", "/", headers={"Host": urlsplit(os.environ["SITE_URL"]).netloc})
         connection.getresponse().read()
-    except (OSError, HTTPException):
+    except OSError, HTTPException:
         return False
     finally:
         connection.close()

@@ -76,7 +76,7 @@ class WriteWatcher:
         marker = versions.begin_write(tables)
         try:
             result = operation(*arguments)
-        except (OperationalError, InterfaceError):
+        except OperationalError, InterfaceError:
             # If the connection was lost, nobody knows whether the server committed the write.
             (versions.end_write if self.connection.is_usable() else versions.abandon_write)(marker)
             raise

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Any, TypeVar, overload
+from typing import Any, overload
 
 from django.db import models
 from wagtail.fields import StreamField
 
 from cms.site.pages.blocks import BODY_BLOCKS
-
-ModelT = TypeVar("ModelT", bound=models.Model)
 
 
 class BodyField(StreamField):
@@ -30,7 +28,7 @@ class BodyField(StreamField):
 
 
 @overload
-def optional_foreign_key(
+def optional_foreign_key[ModelT: models.Model](
     to: type[ModelT], label: str | None = None, **options: Any
 ) -> models.ForeignKey[ModelT | None, ModelT | None]: ...
 

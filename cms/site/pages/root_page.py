@@ -12,7 +12,7 @@ def name_root_page(using: str, apps: Apps = global_apps, **kwargs: object) -> No
     try:
         page_model = apps.get_model("wagtailcore", "Page")
         page_model._meta.get_field("draft_title")
-    except (LookupError, FieldDoesNotExist):  # Only some other app was migrated, with what it depends on.
+    except LookupError, FieldDoesNotExist:  # Only some other app was migrated, with what it depends on.
         return
     root = page_model.objects.using(using).filter(depth=1, title="Root")
     root.update(title=ROOT_TITLE, draft_title=ROOT_TITLE)

@@ -51,7 +51,7 @@ def read_new_documents() -> None:
             values = _read_document(document)
         except ReaderBusyError:
             return
-        except (BusinessRuleError, FileNotFoundError):  # If the storage is down, the next run tries again.
+        except BusinessRuleError, FileNotFoundError:  # If the storage is down, the next run tries again.
             values = {"problem": UNREADABLE_MESSAGE}
         if documents.filter(pk=document.pk).exists():  # It may have gone in the meantime.
             DocumentText(document_id=document.pk, file_name=document.file.name, **values).save()

@@ -160,7 +160,7 @@ def get_register_and_value(hashed: int) -> RegisterUpdate:
 
 def merge_sketches(first: bytes, second: bytes) -> bytes:
     """Return the union of two sketches. Order and repetition do not affect the result."""
-    return bytes(map(max, first, second))
+    return bytes(map(max, first, second, strict=False))
 
 
 def estimate_visitors(sketch: bytes) -> int:

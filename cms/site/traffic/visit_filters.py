@@ -26,7 +26,7 @@ def get_visitor_ip(request: HttpRequest) -> str:
     """Return the client's IP address according to the trusted proxies, or "" if it is unknown."""
     try:
         return get_adapter().get_client_ip(request)
-    except (PermissionDenied, ImproperlyConfigured):
+    except PermissionDenied, ImproperlyConfigured:
         return ""
 
 

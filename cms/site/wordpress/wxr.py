@@ -131,7 +131,7 @@ def read_export(content: bytes) -> Export:
         urls = [url, channel.findtext("{*}base_site_url", ""), *(post.file_url for post in posts)]
         hosts = {(urlsplit(link).hostname or "").removeprefix("www.") for link in urls}
         hosts -= {"", "wordpress.com"}
-    except (SyntaxError, ValueError):
+    except SyntaxError, ValueError:
         raise BusinessRuleError(NOT_AN_EXPORT_MESSAGE) from None
     parents = {
         unquote(term.findtext("{*}category_nicename", "")): unquote(term.findtext("{*}category_parent", ""))

@@ -85,7 +85,7 @@ def load_recipient_token(token: str, *, to_unsubscribe: bool = False) -> Recipie
     try:
         payload = signing.Signer(salt=RECIPIENT_SALT).unsign_object(token)
         kind, recipient_id, newsletter_id, *email_hashes = payload
-    except (signing.BadSignature, ValueError):
+    except signing.BadSignature, ValueError:
         return None
     subscriber: Person | Contact | None
     if kind == "p":

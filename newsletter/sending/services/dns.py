@@ -18,7 +18,7 @@ def query_records(
     resolver = resolver or dns.resolver.Resolver()
     try:
         answer = resolver.resolve(name, record_type, lifetime=DNS_TIMEOUT_SECONDS)
-    except (dns.resolver.NXDOMAIN, dns.resolver.NoAnswer):
+    except dns.resolver.NXDOMAIN, dns.resolver.NoAnswer:
         return []
     except dns.exception.DNSException:
         return None

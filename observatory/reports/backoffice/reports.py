@@ -85,7 +85,7 @@ class ChapterForm(forms.Form):
         """Validate the form. Raise BadRequest for blocks that the editor would never send."""
         try:
             super().full_clean()
-        except (KeyError, ValueError):
+        except KeyError, ValueError:
             raise BadRequest("Illustrations that cannot be read.") from None
 
 

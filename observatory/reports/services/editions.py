@@ -181,6 +181,6 @@ def get_integrity_error(edition: Edition) -> str:
             with Annex.objects.get(pk=annex["key"]).file.open("rb") as file:
                 if hashlib.sha256(file.read()).hexdigest() != annex["sha256"]:
                     return "an annex changed"
-    except (FileNotFoundError, Annex.DoesNotExist):
+    except FileNotFoundError, Annex.DoesNotExist:
         return "a file is missing"
     return ""

@@ -51,7 +51,7 @@ def load_rows(text: str, board_ids: Container[int]) -> list[CountsRow] | None:
     """Parse the JSON that the browser sends. Return None if it holds anything but the expected values."""
     try:
         rows = [_load_row(board_ids, **item) for item in json.loads(text)]
-    except (ValueError, TypeError, KeyError, RecursionError):
+    except ValueError, TypeError, KeyError, RecursionError:
         return None
     return rows or None
 

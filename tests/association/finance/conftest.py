@@ -1,3 +1,3 @@
 """Fixtures for the tests of the ledger."""
 
-from tests.association.finance.fixtures import _real_helloasso_is_out_of_reach, blank_invoices  # noqa: F401
+from tests.association.finance.fixtures import blank_invoices  # noqa: F401

@@ -3,15 +3,8 @@
 from itertools import count
 
 import pytest
-from django.conf import settings
 
 from association.finance.services import files
-
-
-@pytest.fixture(autouse=True)
-def _real_helloasso_is_out_of_reach(monkeypatch):
-    """Leave HelloAsso without an address, so that even faulty code only reaches the `helloasso` fixture."""
-    monkeypatch.setattr(settings, "HELLOASSO_URL", "")
 
 
 @pytest.fixture

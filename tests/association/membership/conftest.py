@@ -6,7 +6,7 @@ from django.test import Client
 
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.association.finance.fixtures import _real_helloasso_is_out_of_reach, blank_invoices  # noqa: F401
+from tests.association.finance.fixtures import blank_invoices  # noqa: F401
 from tests.shared_fixtures import shared_fixture
 
 

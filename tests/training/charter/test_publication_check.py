@@ -97,7 +97,7 @@ def test_no_action_sequence_publishes_unsigned_course(history):
             try:
                 with transaction.atomic():
                     ACTIONS[action](latest_charter(course), actors)
-            except (BusinessRuleError, ValidationError, DatabaseError):
+            except BusinessRuleError, ValidationError, DatabaseError:
                 pass
             assert_published_courses_are_signed()
         transaction.set_rollback(True)

@@ -160,7 +160,7 @@ class ProviderForm(WagtailAdminModelForm):
                 raise forms.ValidationError("Cette image est trop grande : recadrez-la autour du cachet.")
             image.thumbnail(STAMP_SIZE)
             ImageOps.exif_transpose(image).convert("RGBA").save(png, "PNG", icc_profile=None)
-        except (OSError, SyntaxError, ValueError, Image.DecompressionBombError):
+        except OSError, SyntaxError, ValueError, Image.DecompressionBombError:
             raise forms.ValidationError("Ce fichier n’est pas une image PNG ou JPEG lisible.") from None
         return ContentFile(png.getvalue(), f"{uuid.uuid4().hex}.png")
 

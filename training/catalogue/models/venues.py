@@ -15,7 +15,7 @@ class Venue(models.Model):
         HYBRID = "hybrid", "Sur place et à distance"
 
     # Each subclass declares this field, with choices of its own.
-    modality: "models.CharField[str, str]"
+    modality: models.CharField[str, str]
     get_modality_display: Callable[..., str]
 
     place = models.CharField("salle ou établissement", max_length=160, blank=True)

@@ -3,12 +3,9 @@
 import re
 from collections.abc import Mapping
 from difflib import get_close_matches
-from typing import TypeVar
 
 from association.people.rules.names import TITLE_PATTERN, HasName
 from association.records.names import normalize_for_search
-
-Key = TypeVar("Key")
 
 #: Brackets, bars and spaced dashes separate a name from a remark or from the original name.
 SEPARATOR_PATTERN = re.compile(r"[()\[\]|/]| [-–] ")
@@ -35,7 +32,7 @@ def get_name_variants(displayed_name: str) -> list[frozenset[str]]:
     return [words for words in map(get_name_words, texts) if words]
 
 
-def find_similar_people(displayed_name: str, people: Mapping[Key, HasName]) -> list[Key]:
+def find_similar_people[Key](displayed_name: str, people: Mapping[Key, HasName]) -> list[Key]:
     """Return the keys of the people who best resemble a name such as « A. Martin » or « iPhone de Zoé ».
 
     A last name counts for more than a first name. Either may be misspelt or joined to another word.

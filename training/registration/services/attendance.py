@@ -42,7 +42,7 @@ def get_registration_by_badge(code: str) -> Registration | None:
     """Return the registration for a badge code, or None if the code is invalid or the person was erased."""
     try:
         pk = int(signing.Signer(salt=BADGE_SALT).unsign(code))
-    except (signing.BadSignature, ValueError):
+    except signing.BadSignature, ValueError:
         return None
     return get_current_registration(Registration.objects.select_related("person", "session"), pk)
 

@@ -302,7 +302,7 @@ class CollegeVoteWeight(models.Model):
 class TypeVoteWeightManager(models.Manager["TypeVoteWeight"]):
     """A manager that also selects the organisation type, whose name appears in the text of the rules."""
 
-    def get_queryset(self) -> models.QuerySet["TypeVoteWeight"]:
+    def get_queryset(self) -> models.QuerySet[TypeVoteWeight]:
         return super().get_queryset().select_related("type")
 
 

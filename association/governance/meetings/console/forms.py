@@ -6,7 +6,7 @@ Each form opens in the desk, the panel next to the live state. Without JavaScrip
 from __future__ import annotations
 
 from datetime import time
-from typing import TYPE_CHECKING, Generic, TypeVar, cast
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.http import HttpResponse
@@ -33,10 +33,8 @@ from cms.core.primary_keys import parse_pk
 if TYPE_CHECKING:
     from association.governance.meetings.console.participants import ParticipantLine, ParticipantList
 
-Subject = TypeVar("Subject")
 
-
-class ConsoleFormView(ConsoleActionView, BaseConsolePageView, Generic[Subject]):
+class ConsoleFormView[Subject](ConsoleActionView, BaseConsolePageView):
     """The base view of a console form. GET shows it, and POST performs the action.
 
     If the action is refused, the form stays on screen with the user's input.

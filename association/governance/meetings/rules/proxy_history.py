@@ -4,7 +4,6 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import pairwise
-from typing import Generic, TypeVar
 
 from association.governance.meetings.rules.proxies import (
     GivenProxy,
@@ -14,11 +13,9 @@ from association.governance.meetings.rules.proxies import (
     partition_proxies,
 )
 
-Value = TypeVar("Value")
-
 
 @dataclass(frozen=True)
-class TimedValue(Generic[Value]):
+class TimedValue[Value]:
     """A value that applied during a period of time.
 
     Attributes:

@@ -2,14 +2,12 @@
 
 from collections.abc import Hashable, Mapping
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
 #: What identifies a candidate or a list.
-Key = TypeVar("Key", bound=Hashable)
 
 
 @dataclass(frozen=True)
-class ElectionResult(Generic[Key]):
+class ElectionResult[Key: Hashable]:
     """The result of one round of an election.
 
     Attributes:
@@ -28,7 +26,7 @@ def absolute_majority(valid: int) -> int:
     return valid // 2 + 1
 
 
-def elect(votes: Mapping[Key, int], *, seats: int, needed: int = 1) -> ElectionResult[Key]:
+def elect[Key: Hashable](votes: Mapping[Key, int], *, seats: int, needed: int = 1) -> ElectionResult[Key]:
     """Give the seats to the candidates with the most votes.
 
     A candidate without any vote is never elected. If tied candidates outnumber the remaining seats, none of

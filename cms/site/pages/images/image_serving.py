@@ -64,7 +64,7 @@ def serve_rendition(request: HttpRequest, path: str) -> HttpResponseBase:
             if unchanged
             else FileResponse(default_storage.open(name), content_type=content_type)
         )
-    except (OSError, ValueError):  # The file was just deleted, or its name is invalid.
+    except OSError, ValueError:  # The file was just deleted, or its name is invalid.
         raise Http404 from None
     response["Last-Modified"] = http_date(modified_at)
     response["Cache-Control"] = PUBLIC_CACHE_CONTROL if is_public else PRIVATE_CACHE_CONTROL

@@ -66,7 +66,7 @@ class SafeImageField(WagtailImageField):
         try:
             with Image.open(f) as image:
                 return image.width * image.height > self.max_image_pixels or max(image.size) > MAX_SIDE_PIXELS
-        except (Image.DecompressionBombError, Image.DecompressionBombWarning):
+        except Image.DecompressionBombError, Image.DecompressionBombWarning:
             return True
         except PILLOW_ERRORS:
             return False

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from django.db.models import F, Q
 from django.http import HttpRequest
@@ -15,9 +15,6 @@ from cms.site.pages.restrictions.page_restrictions import IsUnrestricted
 
 if TYPE_CHECKING:
     from wagtail.query import PageQuerySet
-
-
-PagesT = TypeVar("PagesT", bound="PageQuerySet")
 
 
 @dataclass(frozen=True)
@@ -35,7 +32,7 @@ class MenuItem:
     children: tuple = ()
 
 
-def filter_public_pages(pages: PagesT) -> PagesT:
+def filter_public_pages[PagesT: "PageQuerySet"](pages: PagesT) -> PagesT:
     """Filter a queryset to the live pages that no view restriction covers, and whose module is on.
 
     Wagtail's public() takes two queries and does not follow aliases.

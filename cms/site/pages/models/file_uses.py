@@ -53,7 +53,7 @@ class FileUse(models.Model):
 
 
 class PublicLinkManager(models.Manager["PublicLink"]):
-    def get_queryset(self) -> models.QuerySet["PublicLink"]:
+    def get_queryset(self) -> models.QuerySet[PublicLink]:
         return super().get_queryset().filter(record_id=None)
 
 

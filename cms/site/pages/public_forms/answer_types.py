@@ -51,5 +51,5 @@ def read_answer(answer: object, field_type: str | None) -> object:
         return answer
     try:
         return READERS[field_type](answer)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return answer

@@ -116,7 +116,7 @@ class SubmissionsView(SubmissionsListView):
             return context
         types = [self.question_types.get(heading["name"]) for heading in context["data_headings"]]
         for row in context["data_rows"]:
-            row["fields"] = list(map(read_answer, row["fields"], types))
+            row["fields"] = list(map(read_answer, row["fields"], types, strict=False))
         self.link_attachments(context["data_rows"], context["data_headings"])
         submissions = list(self.object_list.values_list("form_data", flat=True))
         fields = self.form_page.get_form().fields

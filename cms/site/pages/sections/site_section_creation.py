@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING, TypeVar, cast
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.urls import reverse
@@ -16,7 +16,6 @@ from cms.site.pages.sections import site_sections
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
-SectionPage = TypeVar("SectionPage", bound=Page)
 
 NO_HOME_PAGE_MESSAGE = (
     f"Le site n’a pas encore de page d’accueil : lancez d’abord « {MANAGE_COMMAND} init_site »."
@@ -50,7 +49,9 @@ def create_missing_sections(*, names: Collection[str], user: AbstractUser | None
     return created
 
 
-def get_or_create_section(model: type[SectionPage], user: AbstractUser | None) -> SectionPage:
+def get_or_create_section[SectionPage: Page](
+    model: type[SectionPage], user: AbstractUser | None
+) -> SectionPage:
     """Return the page of a section, created as a draft if it has none.
 
     The home page stays locked until the caller's transaction ends, so concurrent callers take turns.

@@ -6,7 +6,6 @@ Wagtail runs two queries per level: one for the Page row and one for its specifi
 import re
 from collections.abc import Sequence
 from itertools import accumulate
-from typing import TypeVar
 
 from django.db.models.expressions import RawSQL
 from django.http import Http404, HttpRequest
@@ -21,9 +20,6 @@ MAX_PREFETCHED_LEVELS = 6
 #: Whether a page has a translation or an easy-read version. The ORM would take longer to write it than the
 #: database to run it.
 HAS_VERSIONS = RawSQL("EXISTS (SELECT 1 FROM pages_standardpage WHERE original_id = wagtailcore_page.id)", ())
-
-
-PageT = TypeVar("PageT", bound=Page)
 
 
 def record_walked_page(request: HttpRequest, page: Page) -> None:
@@ -65,7 +61,7 @@ def _fetch_pages_along_path(page: Page, slugs: Sequence[str]) -> dict[str, Page]
 PAGE_PATH_PATTERN = re.compile(r"[\w\-/]+")
 
 
-def get_public_page_or_404(request: HttpRequest, path: str, *models: type[PageT]) -> PageT:
+def get_public_page_or_404[PageT: Page](request: HttpRequest, path: str, *models: type[PageT]) -> PageT:
     """Return the live, unrestricted page of one of these types at a path, or raise Http404.
 
     Wagtail's URL pattern does not match dots, so files such as flux.rss have Django views that call this.
