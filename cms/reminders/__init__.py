@@ -11,7 +11,6 @@ registrations, improvements, and those that staff remind by hand, which give it 
 
 from collections.abc import Mapping
 from datetime import date, timedelta
-from typing import TypeVar
 
 from dateutil.relativedelta import relativedelta
 

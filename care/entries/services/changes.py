@@ -17,7 +17,6 @@ from django.utils.crypto import get_random_string
 from association.organisations.models import Organisation
 from association.records.names import slug_for
 from care.boards.services.sessions import plan_sessions
-from care.entries.models.entries import EntryT
 from care.entries.services.contacts import notify_refused_changes
 from care.entries.values import (
     format_entry_value,
@@ -41,7 +40,7 @@ STALE_CHANGES_MESSAGE = "Ces modifications ont changé depuis que vous avez ouve
 MAX_DRAFTS_PER_FACILITY = 100
 
 
-def lock_entry(entry: EntryT) -> EntryT:
+def lock_entry[EntryT: Entry](entry: EntryT) -> EntryT:
     """Lock an entry until the end of the transaction and return it reloaded, as its subclass."""
     return cast(EntryT, Entry.objects.select_for_update(of=("self",), no_key=True).get(pk=entry.pk).specific)
 

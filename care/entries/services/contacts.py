@@ -14,7 +14,6 @@ from association.organisations.models import Organisation
 from association.people.recipients import Recipient
 from care.care_services.services import links
 from care.care_services.services.links import DirectoryContactLink
-from care.entries.models.entries import EntryT
 from care.models import CareService, Change, DirectoryContact, Entry
 from cms.core.dated import today
 from cms.mail.models import Message
@@ -41,7 +40,9 @@ def get_contact_recipients(organisation_ids: Iterable[int]) -> defaultdict[int, 
     return recipients
 
 
-def group_entries_by_contact(entries: Iterable[EntryT]) -> dict[str, tuple[Recipient, list[EntryT]]]:
+def group_entries_by_contact[EntryT: Entry](
+    entries: Iterable[EntryT],
+) -> dict[str, tuple[Recipient, list[EntryT]]]:
     """Return the contacts of these entries, as {e-mail address: (recipient, their entries)}.
 
     An entry with no named contact falls back on the default recipients of its organisations. An entry with no
