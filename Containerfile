@@ -1,20 +1,21 @@
 # One image for the web server and the worker: see docs/hosting.md.
 
-# The base can be any image of Debian 12. Its pg_dump must be at least as new as the PostgreSQL server.
-ARG BASE_IMAGE=docker.io/library/debian:12-slim
+# The base can be any image of Debian whose python3 is 3.15 or later. The pg_dump of that Debian must be at least as
+# new as the PostgreSQL server: bookworm has 15, as the compose file does, and trixie has 17.
+ARG BASE_IMAGE=docker.io/library/python:3.15-slim-bookworm
 
 FROM ${BASE_IMAGE} AS system
 RUN apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \
-        ca-certificates media-types openssh-client postgresql-client python3 tzdata \
+        ca-certificates media-types openssh-client postgresql-client tzdata \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --uid 10001 --user-group --home-dir /var/lib/maillage --shell /usr/sbin/nologin maillage \
     && install --directory --owner maillage --group maillage --mode 700 /var/lib/maillage /var/backups/maillage
+# The official image has no compiled standard library, and the site could not write one.
+RUN python3 -c "import compileall, sysconfig; compileall.compile_dir(sysconfig.get_path('stdlib'), quiet=2)"
 
 FROM system AS dependencies
-RUN apt-get update \
-    && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends python3-venv \
-    && python3 -m venv /opt/venv
+RUN python3 -m venv /opt/venv
 COPY requirements.txt /tmp/
 COPY requirements /tmp/requirements
 RUN /opt/venv/bin/pip install --no-cache-dir --disable-pip-version-check --require-hashes -r /tmp/requirements.txt

@@ -32,23 +32,32 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
-      - name: Install what the actions need
-        run: apt-get update -qq && apt-get install -y -qq ca-certificates git
-      - uses: actions/checkout@v5
+      - name: Install what the actions and Node.js need
+        run: apt-get update -qq && apt-get install -y -qq ca-certificates git libatomic1
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Let root use Git in a folder that belongs to the runner's account
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
+      # The builds of actions/setup-python are for Ubuntu. Only Python is linked, so that Debian's tools stay first.
+      - name: Install the Python of .python-version
+        run: |
+          version=$(cat .python-version)
+          micromamba create --quiet --yes --prefix /opt/python --channel conda-forge "python=$version" pip
+          ln -s /opt/python/bin/python3 "/opt/python/bin/python$version" /usr/local/bin/
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: .ci/run ${{ matrix.part }}
 
   container:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: .ci/test-container
