@@ -4,6 +4,16 @@
 import os
 import sys
 
+# An upgrade is run by the former release's command, and up to 1.2 that one builds with Debian's Python.
+# This file is the first that it runs, so an older Python must be able to parse it.
+if sys.version_info < (3, 15):  # noqa: UP036
+    sys.exit(
+        f"Maillage demande Python 3.15 ou plus récent, et non {sys.version.split()[0]}.\n"
+        "Pour mettre à jour un serveur, installez-le (« Install Python » dans docs/installation.md), mettez "
+        "votre clone à jour (git pull), puis lancez sa propre commande :\n"
+        "/root/maillage/deploy/maillage upgrade /root/maillage"
+    )
+
 from cms import cli
 
 

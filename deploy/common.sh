@@ -5,7 +5,7 @@ ROOT=/opt/maillage
 # Remembers where upgrades come from: the clone's origin and branch. The clone itself can be deleted.
 REPOSITORY=$ROOT/repository.git
 RELEASES=$ROOT/releases
-# The Python packages. Releases that pin the same ones share a folder.
+# The Python packages. Releases that pin the same ones, on the same Python, share a folder.
 ENVIRONMENTS=$ROOT/environments
 RELEASE_MEGABYTES=800
 BUILD_ADVICE="Vérifiez que ce serveur atteint PyPI, que son disque n’est pas plein et que /etc/maillage.env est correct,"
@@ -23,6 +23,8 @@ OWN_CERTIFICATES=/etc/ssl/maillage
 UNITS=/etc/systemd/system
 # In a release, the settings that replace those of $SETTINGS. Its build writes them.
 RELEASE_SETTINGS=deploy/release.env
+# Where Python is looked for. /usr/local/bin is named, since sudo and cron may leave it out.
+PYTHON_SEARCH_PATH=$PATH:/usr/local/bin
 
 export PATH=$PATH:/usr/sbin:/sbin LC_ALL=C.UTF-8
 umask 022
@@ -144,7 +146,7 @@ manage_release() (
     mapfile -t inherited < <(compgen -e | grep -vxE 'PATH|TERM|LC_ALL')
     export -n "${inherited[@]}"
     mapfile -t settings < <(read_settings "$SETTINGS")
-    export "${settings[@]}" HOME=/var/lib/maillage LOCAL_DIR=""
+    export SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt "${settings[@]}" HOME=/var/lib/maillage LOCAL_DIR=""
     if [ -d local ]; then LOCAL_DIR=$PWD/local; fi
     while [[ ${1:-} == [A-Z]*=* ]]; do
         export "${1?}"
@@ -244,6 +246,9 @@ is_clone() { [ -e "$1/.git" ] && git_in "$1" rev-parse --verify --quiet HEAD &>/
 
 read_version() { sed -nE 's/^version = "([0-9][0-9a-z.]*)"$/\1/p' | head -n 1; }
 
+# Prints the 15 of `requires-python = ">=3.15"`.
+read_python_minor() { sed -nE 's/^requires-python = ">= *3\.([0-9]+).*/\1/p'; }
+
 # Prints what a server needs of a source: what the container image takes, and the scripts and documents.
 # The data, keys and archives that a trial leaves beside the code are thus never installed.
 list_parts() { sed -nE 's|^!([^/]+)$|\1|p' "$1/.dockerignore" && printf '%s\n' .ci .dockerignore deploy docs; }
@@ -255,8 +260,8 @@ list_files() (
 )
 
 # Usage: read_source FOLDER
-# Checks a clone or a plain copy, and sets $source, $commit and $release_name. Without a commit, or with changes
-# that are not committed, the name ends with a digest of the files, so that two copies are never confused.
+# Checks a clone or a plain copy, and sets $source, $commit, $release_name and $python_minor. Without a commit, or with
+# changes that are not committed, the name ends with a digest of the files, so that two copies are never confused.
 read_source() {
     local version part parts=()
     source=$(readlink -f "$1") commit=""
@@ -267,7 +272,9 @@ read_source() {
         parts+=("$part")
     done < <(list_parts "$source")
     version=$(read_version <"$source/pyproject.toml")
-    [ -n "$version" ] || fail "$1/pyproject.toml ne donne pas de version : clonez ou décompressez Maillage de nouveau."
+    python_minor=$(read_python_minor <"$source/pyproject.toml")
+    [[ $version && $python_minor ]] ||
+        fail "$1/pyproject.toml ne donne pas de version : clonez ou décompressez Maillage de nouveau."
     if is_clone "$source" && [ -z "$(git_in "$source" status --porcelain -- "${parts[@]}")" ]; then
         commit=$(git_in "$source" rev-parse HEAD)
         release_name=$version-${commit:0:10}
@@ -380,6 +387,62 @@ check_local_apps() {
         fail "Corrigez le dossier local comme indiqué ci-dessus, puis relancez la même commande."
 }
 
+# Python. Debian's own is too old, and the scripts download none (docs/installation.md).
+# The source gives the version, so that this command can also build a later release that needs a later Python.
+
+# Prints the real path of each Python that is recent enough, be it behind a link, a shim or a virtual environment.
+# The oldest versions come first, since the pinned packages may have no build for the next one.
+list_pythons() {
+    local names program
+    local script="import os, sys; sys.version_info >= (3, $python_minor) and print(os.path.realpath(sys._base_executable))"
+    mapfile -t names < <(seq --format 'python3.%g' "$python_minor" $((python_minor + 9)))
+    while read -r program; do
+        "$program" -I -B -c "$script" </dev/null 2>/dev/null || true
+    done < <(PATH=$PYTHON_SEARCH_PATH type -ap "${names[@]}" python3) | awk '!seen[$0]++'
+}
+
+# The account maillage may not exist yet, and has no more rights on a program than this one.
+as_anybody() { if is_root; then setpriv --reuid 65534 --regid 65534 --clear-groups "$@"; else "$@"; fi; }
+
+# Prints why the services could not run on this Python, or nothing.
+describe_python_fault() {
+    local missing
+    # A Python that was compiled without a library's headers lacks its module.
+    local script='
+for name in "ctypes ensurepip lzma sqlite3 ssl venv zlib".split():
+    try: __import__(name)
+    except ImportError: print(name)'
+    if [[ $1 =~ ^/(root|home|run/user|tmp|var/tmp)/ ]]; then # ProtectHome and PrivateTmp, in the units.
+        echo "les services du site ne voient pas /${BASH_REMATCH[1]}"
+    elif ! missing=$(as_anybody env --chdir=/ "$1" -I -B -c "$script" </dev/null 2>/dev/null); then
+        echo "le compte maillage ne pourrait pas le lancer, vérifiez les droits de ses dossiers"
+    elif [ -n "$missing" ]; then
+        echo "il lui manque ${missing//$'\n'/, }"
+    fi
+}
+
+# Sets $python, with which environments are built. If there is none, $python_obstacle says what to install.
+find_python() {
+    local path fault version=3.$python_minor
+    python=""
+    python_obstacle="Il faut installer Python $version ou plus récent, avec venv, hors de /root et de /home : par exemple"
+    python_obstacle+=" dans /opt/python$version, avec un lien /usr/local/bin/python$version."
+    python_obstacle+=" Voyez « Install Python » dans docs/installation.md."
+    while read -r path; do
+        fault=$(describe_python_fault "$path")
+        if [ -z "$fault" ]; then
+            python=$path python_obstacle=""
+            return
+        fi
+        python_obstacle+=$'\n'"$path ne convient pas : $fault."
+    done < <(list_pythons)
+}
+
+require_python() {
+    find_python
+    [ -n "$python" ] || fail "$python_obstacle"
+}
+
 # Releases
 
 get_release_name() { basename "$(readlink -f "$1")"; }
@@ -399,13 +462,18 @@ install_optional_requirements() {
     if [ -n "$(get_setting CACHE_URL)" ]; then install_requirements "$1/.venv" "$1/requirements/redis.txt"; fi
 }
 
+# An environment links to its Python, so the same version in another folder needs another environment.
+get_environment_name() {
+    cat "$1"/requirements/{base,redis,s3}.txt <(echo "$python" && "$python" -V) <(list_local_requirements "$1") |
+        sha256sum | cut -c -12
+}
+
 link_environment() {
     local environment
-    environment=$ENVIRONMENTS/$(cat "$1"/requirements/{base,redis,s3}.txt <(/usr/bin/python3 -V) \
-        <(list_local_requirements "$1") | sha256sum | cut -c -12)
+    environment=$ENVIRONMENTS/$(get_environment_name "$1")
     if [ ! -e "$environment/COMPLETE" ]; then
         require_space "$ROOT" "$RELEASE_MEGABYTES"
-        /usr/bin/python3 -m venv --clear "$environment"
+        "$python" -m venv --clear "$environment"
         install_requirements "$environment" "$1/requirements/base.txt"
         install_local_requirements "$environment" "$1"
         touch "$environment/COMPLETE"

@@ -1,7 +1,11 @@
 """The parts of the server scripts that need no server. `make test-install` runs the rest."""
 
+import ast
 import re
 import subprocess
+import sys
+from pathlib import Path
+from unittest import mock
 
 import pytest
 from django.conf import settings
@@ -10,6 +14,15 @@ from django.core.management import CommandError, call_command
 from cms.core.distribution import get_product_version
 from cms.ops.installation.management.commands import collectstatic
 from cms.site.page_cache.nginx import render_nginx_config
+
+#: The program behind this virtual environment, and behind any link or shim.
+PYTHON = Path(sys._base_executable).resolve()
+#: `--check` has apt simulate the installation, which takes seconds.
+WITHOUT_APT = "apt-get() { false; }; export -f apt-get;"
+needs_shared_python = pytest.mark.skipif(
+    not PYTHON.is_relative_to("/opt") and not PYTHON.is_relative_to("/usr"),
+    reason="A server could not use this Python.",
+)
 
 
 def run(script):
@@ -72,7 +85,7 @@ def copy(tmp_path):
 
 def check(folder, options=""):
     """Return the name under which the installer would install a folder."""
-    process = run(f"bash '{folder}/deploy/install' --check {options}")
+    process = run(f"{WITHOUT_APT} bash '{folder}/deploy/install' --check {options}")
     assert process.returncode == 0, process.stderr
     return re.search(r"Maillage (\S+)\.", process.stdout)[1]
 
@@ -115,6 +128,88 @@ def test_incomplete_copy_is_refused(copy):
     process = run(f"'{copy}/deploy/install' --check")
     assert process.returncode == 1
     assert "Il manque templates" in process.stderr
+
+
+def write_program(path, script):
+    path.write_text(f"#!/bin/sh\n{script}\n")
+    path.chmod(0o755)
+
+
+def require_python(folder, minor=sys.version_info.minor):
+    """Look for a Python in this folder only, and print it."""
+    machine = f"PYTHON_SEARCH_PATH={folder} python_minor={minor}"
+    return run(f'set -euo pipefail; . deploy/common.sh; {machine}; require_python; echo "$python"')
+
+
+@needs_shared_python
+def test_python_is_found_behind_a_shim_after_those_that_do_not_suit(tmp_path):
+    minor = sys.version_info.minor
+    write_program(tmp_path / f"python3.{minor}", "echo 'pyenv: command not found' >&2; exit 127")
+    write_program(tmp_path / f"python3.{minor + 1}", "echo /root/.pyenv/bin/python3")
+    write_program(tmp_path / "python3", f'exec {sys.executable} "$@"')
+    process = require_python(tmp_path)
+    assert (process.stdout, process.stderr) == (f"{PYTHON}\n", "")
+
+
+def test_older_python_is_refused(tmp_path):
+    minor = sys.version_info.minor + 1
+    (tmp_path / "python3").symlink_to(PYTHON)
+    process = require_python(tmp_path, minor)
+    assert process.returncode == 1
+    assert f"Il faut installer Python 3.{minor} ou plus récent" in process.stderr
+    assert f"/usr/local/bin/python3.{minor}" in process.stderr
+
+
+@pytest.mark.parametrize(
+    ("path", "reason"),
+    [
+        ("/root/.pyenv/bin/python3", "ne voient pas /root"),
+        ("/home/anne/.local/bin/python3", "ne voient pas /home"),
+        ("/var/tmp/python3", "ne voient pas /var/tmp"),
+        ("/opt/missing/python3", "ne pourrait pas le lancer"),
+    ],
+)
+def test_python_that_the_services_could_not_run_is_named_with_the_reason(tmp_path, path, reason):
+    write_program(tmp_path / "python3", f"echo {path}")
+    process = require_python(tmp_path)
+    assert process.returncode == 1
+    assert re.search(f"^{path} ne convient pas.*{reason}", process.stderr, re.M)
+
+
+def test_python_without_venv_or_tls_is_refused():
+    code = "import sys; sys.modules.update(ensurepip=None, ssl=None); exec(sys.argv[1])"
+    stripped = f'as_anybody() {{ {sys.executable} -c "{code}" "${{@: -1}}"; }}'
+    process = run(f". deploy/common.sh; {stripped}; describe_python_fault /usr/bin/python3")
+    assert process.stdout == "il lui manque ensurepip, ssl\n"
+
+
+def test_check_asks_for_the_python_of_the_version_to_install(copy):
+    commit(copy)
+    run(f"""sed -i 's/^requires-python = .*/requires-python = ">=3.99"/' '{copy}/pyproject.toml'""")
+    command = f"{WITHOUT_APT} '{copy}/deploy/install' --check"
+    assert "Il faut installer Python 3.99" in run(command).stdout
+    assert "3.99" not in run(f"{command} --version HEAD").stdout
+
+
+def test_environment_is_not_shared_between_two_pythons(tmp_path):
+    def get_name(program, version):
+        write_program(tmp_path / program, f"echo Python {version}")
+        return run(f". deploy/common.sh; python={tmp_path / program}; get_environment_name .").stdout
+
+    name = get_name("first", "3.15.1")
+    assert get_name("first", "3.15.1") == name
+    assert get_name("first", "3.16.0") != name
+    assert get_name("second", "3.15.1") != name
+
+
+def test_manage_names_the_step_on_a_python_older_than_the_scripts_ask_for():
+    minor = int(run(". deploy/common.sh; read_python_minor <pyproject.toml").stdout)
+    source = (settings.BASE_DIR / "manage.py").read_text()
+    code = compile(ast.parse(source, feature_version=(3, 11)), "manage.py", "exec")
+    with mock.patch.object(sys, "version_info", (3, minor - 1, 9)), pytest.raises(SystemExit) as refusal:
+        exec(code, {"__name__": "manage"})
+    assert f"Python 3.{minor} ou plus récent" in refusal.value.code
+    assert "/root/maillage/deploy/maillage upgrade /root/maillage" in refusal.value.code
 
 
 @pytest.mark.parametrize(("needs", "is_refused"), [("/a 60 /b 40", False), ("/a 60 /b 41", True)])
