@@ -110,6 +110,16 @@ class Resolution(models.Model):
         """Return the number of seats of an election for which nobody is elected yet."""
         return self.seats.count() - self.candidates.filter(elected=True).count()
 
+    def has_unbroken_tie(self) -> bool:
+        """Return whether the latest round of an election left a tie, and somebody in it still stands."""
+        last = self.ballots.exclude(state=Ballot.State.VOID).order_by("pk").last()
+        tied_ids = last.result_sheet.get("tied") if last else None
+        if not tied_ids:
+            return False
+        tied_lists = self.candidates.filter(pk__in=tied_ids).exclude(list_name="").values("list_name")
+        standing = self.candidates.filter(withdrawn=False, elected=False)
+        return standing.filter(Q(pk__in=tied_ids) | Q(list_name__in=tied_lists)).exists()
+
     def get_backoffice_url(self) -> str:
         return reverse("resolution:inspect", args=[self.pk])
 

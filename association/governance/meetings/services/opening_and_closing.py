@@ -239,8 +239,7 @@ def _check_no_pending_result(meeting: Meeting) -> None:
     """Refuse to close with an unproclaimed election or an unbroken tie, which could not be settled later."""
     waiting = Resolution.objects.filter(item__meeting=meeting, state=Resolution.State.PREPARED)
     for resolution in waiting.filter(kind=Resolution.Kind.ELECTION):
-        last = resolution.ballots.exclude(state=Ballot.State.VOID).order_by("pk").last()
-        if last and last.result_sheet.get("tied"):
+        if resolution.has_unbroken_tie():
             raise BusinessRuleError(f"« {resolution} » : départagez d’abord les candidats à égalité.")
     if elected := waiting.filter(candidates__elected=True).first():
         raise BusinessRuleError(f"« {elected} » : proclamez d’abord les élus.")

@@ -129,6 +129,8 @@ class ResolutionStatus:
 
     @property
     def can_proclaim(self) -> bool:
+        if self.has_tied_candidates and self.resolution.has_unbroken_tie():
+            return False
         return self.is_awaiting_vote and bool(self.elected)
 
     @property

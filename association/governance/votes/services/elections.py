@@ -41,14 +41,17 @@ def proclaim(
             those of `get_default_terms()`.
 
     Raises:
-        BusinessRuleError: A ballot is in progress, the election is over, nobody is elected, a term ends
-            before it starts, or mandates.designate() refuses a winner. No mandate is then created.
+        BusinessRuleError: A ballot is in progress, the election is over, a tie is unbroken, nobody is
+            elected, a term ends before it starts, or mandates.designate() refuses a winner. No mandate is
+            then created.
     """
     meeting = lock_meeting(resolution.item.meeting, MeetingAction.RUN)
     election = Resolution.objects.get(pk=resolution.pk)
     elected = _get_winners(election)
     if election.state != Resolution.State.PREPARED or election.ballots.running().exists():
         raise BusinessRuleError("Cette élection ne peut pas être proclamée pour le moment.")
+    if election.has_unbroken_tie():
+        raise BusinessRuleError(f"« {election} » : départagez d’abord les candidats à égalité.")
     if not elected:
         raise BusinessRuleError("Personne n’est élu : il n’y a rien à proclamer.")
     day = meeting.day

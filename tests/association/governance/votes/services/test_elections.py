@@ -278,3 +278,22 @@ def test_deputy_who_is_elected_has_no_claim_to_their_seat(meeting, members):
     hold(second, members[1].person)
     [row] = elections.preview_proclamation(elect(meeting, [first, second], members[0]))
     assert (row.seat, row.outgoing) == (first, None)
+
+
+def test_election_is_not_proclaimed_while_a_tied_candidate_stands(meeting, members):
+    election = elect(meeting, create_seats(2), members[0])
+    tied = [stand(election, member) for member in members[1:3]]
+    stand(election, members[3])
+    add_past_ballot(election, result_sheet={"tied": [str(candidate.pk) for candidate in tied]})
+    for candidate in tied:
+        assert "départagez" in read_refusal(elections.proclaim, resolution=election)
+        update(candidate, withdrawn=True)
+    assert [mandate.person for mandate in elections.proclaim(resolution=election)] == [members[0].person]
+
+
+def test_tied_list_stands_although_its_first_candidate_has_withdrawn(meeting, members):
+    election = elect(meeting, create_seats(2), members[0])
+    head = stand(election, members[1], list_name="Avenir", withdrawn=True)
+    stand(election, members[2], list_name="Avenir")
+    add_past_ballot(election, result_sheet={"tied": [str(head.pk)]})
+    assert "départagez" in read_refusal(elections.proclaim, resolution=election)
