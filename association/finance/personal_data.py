@@ -122,6 +122,7 @@ def find_expired_invoices(cutoff: date) -> QuerySet[Invoice]:
         Q(issued_on__gte=cutoff)
         | Q(credit_notes__issued_on__gte=cutoff)
         | Q(write_offs__written_off_on__gte=cutoff)
+        | Q(write_offs__reversed_on__gte=cutoff)
     )
     recent_payments = Payment.objects.filter(
         Q(received_on__gte=cutoff) | Q(refunds__received_on__gte=cutoff) | Q(allocations__invoice__in=recent)

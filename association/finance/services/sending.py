@@ -7,8 +7,8 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.tasks import task
 from django.utils import timezone
-from django_tasks import task
 
 from association.finance.card import helloasso
 from association.finance.credits import get_payments_of_all_versions, sum_credit

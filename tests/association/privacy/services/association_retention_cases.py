@@ -228,8 +228,8 @@ def make_payment(received_on, *invoices, **values):
 def invoices(bounds):
     old = bounds.expired_on
     recent = bounds.kept_on
-    settled, shares_old_payment, *kept = (create_row("finance.Invoice", issued_on=old) for _ in range(7))
-    credited, written_off, paid_late, refunded, shares_recent_payment = kept
+    settled, shares_old_payment, *kept = (create_row("finance.Invoice", issued_on=old) for _ in range(8))
+    credited, written_off, claimed_again, paid_late, refunded, shares_recent_payment = kept
     recent_invoice = create_row("finance.Invoice", issued_on=recent)
     payment = make_payment(old, settled)
     return Case(
@@ -239,6 +239,7 @@ def invoices(bounds):
             recent_invoice,
             create_row("finance.Invoice", corrected_invoice=credited, issued_on=recent, reason="Geste"),
             create_row("finance.WriteOff", invoice=written_off, written_off_on=recent),
+            create_row("finance.WriteOff", invoice=claimed_again, written_off_on=old, reversed_on=recent),
             make_payment(recent, paid_late),
             make_payment(old, paid_late, shares_old_payment),
             make_payment(recent, refunded_payment=make_payment(old, refunded)),
