@@ -224,7 +224,7 @@ class RefuseMembershipView(MembershipEventView):
 
     def describe_email(self) -> str:
         application = getattr(self.object, "application", None)
-        if application is None:
+        if application is None or not application.has_contact:
             return "Aucun e-mail n’est envoyé : prévenez l’organisation."
         return f"Le motif sera envoyé par e-mail à {application.contact_name}, {application.contact_email}."
 

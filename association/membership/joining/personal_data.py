@@ -2,7 +2,7 @@
 
 from django.db.models.functions import Coalesce, Now
 
-from association.membership.joining.rules.applications import ApplicationState
+from association.membership.joining.rules.applications import ERASED_CONTACT_EMAIL, ApplicationState
 from association.membership.models import Application
 from association.membership.personal_data import ASSOCIATION_RECORD_POLICY
 from cms.privacy.mentions import REDACTED_PLACEHOLDER, Mentions
@@ -17,8 +17,6 @@ IDENTITY_FIELDS_BY_ROLE = {
     role: (f"{role}_first_name", f"{role}_last_name", f"{role}_email") for role in APPLICATION_PERSON_ROLES
 }
 CONTACT_EMAIL_FIELDS = ("billing_email", "training_email")
-#: An undeliverable address that replaces an erased one where the column is required.
-ERASED_CONTACT_EMAIL = "efface@effacement.invalid"
 
 
 def erase_from_applications(rows, subject):

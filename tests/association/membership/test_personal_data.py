@@ -6,10 +6,10 @@ import pytest
 from django.utils import timezone
 
 from association.membership.joining.personal_data import (
-    ERASED_CONTACT_EMAIL,
     REDACTED_PLACEHOLDER,
     erase_from_applications,
 )
+from association.membership.joining.rules.applications import ERASED_CONTACT_EMAIL
 from association.membership.models import Application, ChangeProposal, Representative
 from association.membership.personal_data import end_representations
 from cms.privacy.retention import get_retention_rules

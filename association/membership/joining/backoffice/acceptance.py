@@ -17,6 +17,7 @@ from association.people.models import Person
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
 from cms.core.french import elide
+from cms.privacy.mentions import REDACTED_PLACEHOLDER
 
 NEW_PERSON = "new"
 
@@ -42,9 +43,10 @@ class AcceptApplicationForm(forms.Form):
 
     def __init__(self, *args, application, **kwargs):
         super().__init__(*args, **kwargs)
+        self.people = {}
         for role, label in (("holder", "Représentant"), ("deputy", "Suppléant")):
             name = getattr(application, f"{role}_name")
-            if name:
+            if name not in ("", REDACTED_PLACEHOLDER):
                 self.fields[role] = self.person_field(application, role, label, name)
 
     def person_field(self, application: Application, role: str, label: str, name: str) -> forms.ChoiceField:
@@ -53,7 +55,7 @@ class AcceptApplicationForm(forms.Form):
         last = getattr(application, f"{role}_last_name")
         address = getattr(application, f"{role}_email")
         people = list(find_matching_people(first, last, address).prefetch_related("emails")[:10])
-        self.people = getattr(self, "people", {}) | {str(person.pk): person for person in people}
+        self.people |= {str(person.pk): person for person in people}
         choices = []
         for person in people:
             email = person.preferred_email or "sans adresse"

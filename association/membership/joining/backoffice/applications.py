@@ -81,8 +81,13 @@ class RefuseApplicationView(ApplicationTransition):
     def get_consequences(self):
         return [
             "La candidature est close, sans être soumise à une décision d’admission.",
-            f"{self.object.contact_name} reçoit votre motif par e-mail, à {self.object.contact_email}.",
+            self.describe_email(),
         ]
+
+    def describe_email(self) -> str:
+        if not self.object.has_contact:
+            return "Aucun e-mail n’est envoyé : prévenez l’organisation."
+        return f"{self.object.contact_name} reçoit votre motif par e-mail, à {self.object.contact_email}."
 
 
 class ApplicationInspectView(RecordInspectView):

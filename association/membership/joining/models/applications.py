@@ -5,7 +5,11 @@ from django.urls import reverse
 
 from association.membership.joining.models.texts import FoundingText
 from association.membership.joining.querysets import ApplicationQuerySet
-from association.membership.joining.rules.applications import FINAL_APPLICATION_STATES, ApplicationState
+from association.membership.joining.rules.applications import (
+    ERASED_CONTACT_EMAIL,
+    FINAL_APPLICATION_STATES,
+    ApplicationState,
+)
 from association.membership.models.colleges import College
 from association.membership.models.memberships import Membership
 from association.organisations.models.organisations import Organisation
@@ -106,6 +110,11 @@ class Application(models.Model):
     def is_over(self) -> bool:
         """Whether the application is accepted, refused or withdrawn."""
         return self.state in FINAL_APPLICATION_STATES
+
+    @property
+    def has_contact(self) -> bool:
+        """Whether the person who applied can still be written to: their details may have been erased."""
+        return self.contact_email != ERASED_CONTACT_EMAIL
 
     @property
     def contact_name(self) -> str:

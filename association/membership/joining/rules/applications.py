@@ -10,6 +10,9 @@ from django.db.models import TextChoices
 
 from association.membership.rules.lifecycle import Status
 
+#: An undeliverable address that replaces an erased one where the column is required.
+ERASED_CONTACT_EMAIL = "efface@effacement.invalid"
+
 
 class ApplicationState(TextChoices):
     UNCONFIRMED = "unconfirmed", "Adresse à confirmer"

@@ -189,7 +189,7 @@ def refuse(
     """Refuse a candidate, and e-mail the reason to its contact if it applied online."""
     membership = memberships.refuse(membership=membership, on=on, reason=reason, decision=decision, user=user)
     application = getattr(membership, "application", None)
-    if application is not None:
+    if application is not None and application.has_contact:
         application.answer = reason
         queue_email(
             kind="membership.application_refused",

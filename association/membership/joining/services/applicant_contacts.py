@@ -1,6 +1,6 @@
 """The contacts that an online application gives to its organisation."""
 
-from association.membership.joining.personal_data import ERASED_CONTACT_EMAIL
+from association.membership.joining.rules.applications import ERASED_CONTACT_EMAIL
 from association.membership.models import Membership
 from association.organisations.models import OrganisationContact
 from association.organisations.services.contacts import add_contact

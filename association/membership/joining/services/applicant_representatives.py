@@ -14,6 +14,7 @@ from association.people.rules.names import make_person_name_key
 from association.people.services.affiliations import begin_affiliation
 from association.people.services.new_people import create_person
 from cms.mail.services import queue_email
+from cms.privacy.mentions import REDACTED_PLACEHOLDER
 
 if TYPE_CHECKING:
     from association.membership.models import Application
@@ -43,8 +44,8 @@ def designate_from_application(
     """Designate the holder, and the deputy if the application names one, as representatives from today.
 
     Call this inside the transaction that accepts the application. A person who already represents the
-    organisation is left unchanged. An applicant can name anybody, so an existing person is notified by e-mail
-    and no affiliation is added to their record.
+    organisation is left unchanged, and one whose details were erased is left out. An applicant can name
+    anybody, so an existing person is notified by e-mail and no affiliation is added to their record.
 
     Args:
         holder: An existing person, or None to create one with the e-mail address and job title entered.
@@ -59,7 +60,7 @@ def designate_from_application(
         last_name = getattr(application, f"{kind}_last_name")
         function = getattr(application, f"{kind}_function")
         email = getattr(application, f"{kind}_email")
-        if not last_name:
+        if last_name in ("", REDACTED_PLACEHOLDER):
             continue
         person = existing or create_person(
             last_name=last_name,

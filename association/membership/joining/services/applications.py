@@ -12,9 +12,9 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from association.membership.joining.personal_data import ERASED_CONTACT_EMAIL
 from association.membership.joining.rules.applications import (
     APPLICATION_TRANSITIONS,
+    ERASED_CONTACT_EMAIL,
     ApplicationAction,
     hash_reviewed_values,
     is_action_allowed,
@@ -154,7 +154,7 @@ def ask_correction(*, application: Application, answer: str, user: User) -> Appl
     """E-mail the contact a request to correct the application.
 
     Raises:
-        BusinessRuleError: The application is not awaiting review.
+        BusinessRuleError: The application is not awaiting review, or its contact has been erased.
     """
     application = _lock_application(application)
     check_action_allowed(application, ApplicationAction.ASK_CORRECTION)
@@ -328,7 +328,11 @@ def _lock_application(application: Application) -> Application:
 
 
 def check_action_allowed(application: Application, action: ApplicationAction) -> None:
-    """Raise BusinessRuleError if the state of an application does not allow an action."""
+    """Raise BusinessRuleError if an application does not allow an action."""
+    if action == ApplicationAction.ASK_CORRECTION and not application.has_contact:
+        raise BusinessRuleError(
+            "Le contact de cette candidature a été effacé : personne ne peut la corriger."
+        )
     if is_action_allowed(application.state, action):
         return
     if application.state == Application.State.UNCONFIRMED:
@@ -378,6 +382,8 @@ def _log(
 
 
 def _email_contact(application: Application, kind: str, template: str) -> None:
+    if not application.has_contact:
+        return
     queue_email(
         kind=kind,
         to=application.contact_email,

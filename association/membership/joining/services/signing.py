@@ -88,7 +88,8 @@ def get_signing_recipient(membership: Membership) -> SigningRecipient | None:
     organisation = membership.organisation
     recipient = get_signing_recipients([organisation]).get(organisation.pk)
     application = getattr(membership, "application", None)
-    if (recipient is None or recipient.person is None) and application and application.confirmed_at:
+    is_representative = recipient is not None and recipient.person is not None
+    if not is_representative and application and application.confirmed_at and application.has_contact:
         return SigningRecipient(application.contact_email, application.contact_name)
     return recipient
 

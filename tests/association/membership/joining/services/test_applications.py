@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from association.membership.joining.personal_data import ERASED_CONTACT_EMAIL
+from association.membership.joining.rules.applications import ERASED_CONTACT_EMAIL
 from association.membership.joining.services import applications
 from association.membership.models import Application
 from association.organisations.models import Organisation
