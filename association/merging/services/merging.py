@@ -67,7 +67,7 @@ def merge(
         absorbed_id=absorbed.pk,
         merged_by_id=user.pk if user else None,
     )
-    log_merge(merge_row, survivor, absorbed, changes, user)
+    _log_merge(merge_row, survivor, absorbed, changes, user)
     journal = UndoJournal()
     try:
         with transaction.atomic():
@@ -91,7 +91,7 @@ def get_record_pair(
     """Return (survivor, absorbed). Raise BusinessRuleError if one no longer exists or they are the same."""
     if survivor_id == absorbed_id:
         raise BusinessRuleError("Une fiche ne peut pas être fusionnée avec elle-même.")
-    rows = mergeable.model._base_manager.select_related(*mergeable.select_related)
+    rows = mergeable.model._base_manager.select_related(*mergeable.select_related or [None])
     if lock:
         rows = rows.select_for_update(of=("self",))
     records = {row.pk: row for row in rows.filter(pk__in=[survivor_id, absorbed_id]).order_by("pk")}
@@ -146,7 +146,7 @@ def get_max_pk(relation: MergeRelation) -> int:
     return relation.model_class._base_manager.aggregate(key=Max("pk"))["key"] or 0
 
 
-def log_merge(
+def _log_merge(
     merge_row: Merge, survivor: Model, absorbed: Model, changes: dict[str, object], user: AbstractUser | None
 ) -> None:
     """Add an audit log entry to each record. The surviving record's history shows both entries."""

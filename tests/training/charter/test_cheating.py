@@ -1,7 +1,7 @@
 """Tests of attempts to hide company funding from the register: each is refused, or the funding stays visible.
 
-Three other attempts are tested elsewhere: half-days with recorded attendance and finished sessions in
-tests/training/registration, and course imports in test_course_import.py.
+Two other attempts are tested in tests/training/registration: half-days with recorded attendance, and finished
+sessions.
 """
 
 from decimal import Decimal

@@ -9,13 +9,15 @@ from django.utils import timezone
 
 from association.privacy.services.purge import purge
 from cms.core.errors import BusinessRuleError
+from cms.imports.audit_entries import RESTORE, ImportAuditBuilder
 from cms.imports.confirmation import StaleRowsError, confirm
-from cms.imports.models import ImportBatch
+from cms.imports.models import ImportBatch, ImportEffect
 from cms.imports.undo import ImportUndoBlockedError, undo
 from tests import factories
 from tests.cms.imports import helpers
 from tests.cms.imports.helpers import count_states, get_row_messages
 from tests.cms.mail.helpers import get_emails_to
+from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from training.catalogue.models import CourseSession, TicketType
@@ -23,6 +25,7 @@ from training.catalogue.services import cancel_session
 from training.registration.models import Registration
 from training.registration.services import cancelling
 from training.registration.services.registering import register
+from training.registration.services.registration_import import cancel_imported_registrations
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 staged = partial(helpers.stage_rows, "registrations")
@@ -142,6 +145,16 @@ def test_undo_cancels_imported_registrations(session, people):
     ]
     with pytest.raises(BusinessRuleError, match="Annulé après import"):
         undo(batch=batch, user=None)
+
+
+def test_only_the_given_rows_are_cancelled_and_their_people_told(session, people):
+    batch = imported(*(line(session, person) for person in people[:2]))
+    first_effect = ImportEffect.objects.first()
+    with record_effects() as effects:
+        entries = cancel_imported_registrations([first_effect], ImportAuditBuilder(batch, None))
+    assert signed_up() == [("Anne", "cancelled"), ("Bea", "confirmed")]
+    assert [entry.action for entry in entries] == [RESTORE]
+    assert [address for _, address in effects.emails] == [people[0].preferred_email]
 
 
 def test_attendees_imported_afterwards_are_counted_once(session, people):

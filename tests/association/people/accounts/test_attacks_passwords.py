@@ -130,6 +130,18 @@ def test_known_browser_is_not_blocked_by_failures_from_same_ip(site, low_ip_limi
 
 
 @pytest.mark.django_db
+def test_known_browser_has_its_own_count_of_wrong_passwords_for_an_account(site):
+    user = UserFactory()
+    known_browser = Client()
+    sign_in(known_browser, user)
+    known_browser.post("/compte/logout/")
+    post_wrong_passwords(Client(), user, PER_ACCOUNT)
+    assert "Trop de tentatives" in sign_in(Client(), user).text
+    sign_in(known_browser, user)
+    assert is_signed_in(known_browser)
+
+
+@pytest.mark.django_db
 def test_known_browser_is_also_rate_limited(site, set_rate_limit):
     """A stolen known-browser cookie must not allow unlimited guesses."""
     set_rate_limit("login_failed_for_account", "4/h/key")

@@ -273,7 +273,8 @@ class TestForgottenPassword:
 
 
 @pytest.mark.parametrize("path", ["reauthenticate", "password/change", "second-facteur/reauthenticate"])
-def test_exhausting_password_attempts_ends_session(site, path, set_rate_limit):
+def test_exhausting_password_attempts_ends_session(site, path, set_rate_limit, settings):
+    assert settings.ACCOUNT_RATE_LIMITS["reauthentication_in_session"] == "20/d/key"
     set_rate_limit("reauthentication_in_session", "2/d/key")
     user = UserFactory()
     thief = sign_in_with_browser(user)

@@ -31,6 +31,7 @@ from training.billing.models import BillingDocument, Fee
 from training.billing.services.issuing import (
     accept_document,
     attach_signed_copy,
+    create_document,
     create_invoice,
     issue,
     issue_all,
@@ -54,6 +55,19 @@ def test_quote_is_numbered_logged_and_sent_to_its_payer_only(lesson):
     assert list(quote.lines.values_list("label", "total")) == [("Anne Aubry", 100)]
     assert list(Fee.objects.exclude(announced_session={})) == [seat.fee]
     assert (effects.actions, effects.emails) == (["billing.issue"], [("billing.paper", OFFICE)])
+
+
+def test_document_is_created_for_the_given_seats_without_being_sent(lesson):
+    seat, _ = (create_seat(lesson, name, fee=EMPLOYER) for name in ("Aubry", "Blanc"))
+    (payer,) = get_session_payers(lesson)
+
+    with record_effects() as effects:
+        create_document(lesson, payer, [seat.fee], "agreement", today(), None)
+
+    agreement = BillingDocument.objects.get()
+    assert (agreement.kind, agreement.total, agreement.due_on) == ("agreement", 100, None)
+    assert agreement.lines.get().registration == seat
+    assert (effects.actions, effects.emails) == (["billing.issue"], [])
 
 
 def test_agreement_replaces_the_unanswered_or_outdated_quotes_but_a_quote_no_agreement(lesson):

@@ -6,9 +6,10 @@ import pytest
 from django.core.files.base import ContentFile
 
 from association.governance.meetings.minutes_document import build_minutes
+from association.governance.meetings.services import quorum
 from association.governance.models import Meeting
 from association.governance.votes.rules.tallies import AGAINST, FOR
-from association.governance.votes.services import consultations
+from association.governance.votes.services import ballots, consultations, counting
 from cms.core import audit
 from tests import factories
 from tests.association.governance.factories import create_bodies
@@ -169,3 +170,25 @@ def test_consultation_is_counted_after_its_last_day_if_it_has_its_quorum(consult
     assert (get_text(consultation).state, consultation.without_quorum) == (state, state == "prepared")
     assert (consultation.later_changes, consultation.secretary) == ("", "")
     assert "Offre à saisir" in repr(build_minutes(consultation))
+
+
+@pytest.mark.parametrize(("president_rank", "outcome"), [(0, "adopted"), (1, "rejected"), (None, "rejected")])
+def test_ballot_is_made_of_the_written_votes_and_its_tie_follows_the_president(
+    consultation, president_rank, outcome
+):
+    vote(consultation, [FOR], [AGAINST])
+    voters = list(consultation.participants.all())[:2]
+    attendance = quorum.get_attendance_snapshot(consultation)
+    with record_effects() as effects:
+        ballot = ballots.create_ballot_locked(
+            consultation, get_text(consultation), attendance, "Atteint", by_phone=True
+        )
+        counting.count_written_ballot(
+            ballot, None if president_rank is None else voters[president_rank], None
+        )
+    assert [(row.participant, row.choice) for row in ballot.electors.order_by("participant")] == [
+        (voters[0], [FOR]),
+        (voters[1], [AGAINST]),
+    ]
+    assert (reload(ballot).written_vote_count, reload(ballot).outcome) == (2, outcome)
+    assert (get_text(consultation).state, effects.emails) == (outcome, [])
