@@ -49,7 +49,7 @@ def get_care_offer(site: TumourSite | None, organ: str) -> CareOffer:
             boards.values_list(Value("board"), "organisation__department", "organisation__department__name"),
             services.values_list("kind", Value(""), Value("")),
             all=True,
-        )
+        ).order_by()
     counts = Counter(kind for kind, _, _ in rows)
     kinds = [kind for kind in SERVICE_KINDS_BY_CODE.values() if "sites" in kind.fields]
     return CareOffer(

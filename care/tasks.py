@@ -1,6 +1,6 @@
 """Periodic jobs of the directories."""
 
-from django_tasks import task
+from django.tasks import task
 
 from care.boards.services.centres import update_board_centres
 from care.boards.services.sessions import plan_all_sessions

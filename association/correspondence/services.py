@@ -11,8 +11,8 @@ from hashlib import sha256
 from django.conf import settings
 from django.db import transaction
 from django.db.models.functions import Length
+from django.tasks import task
 from django.utils import timezone
-from django_tasks import task
 
 from association.correspondence.audiences import Addressee, Audience, get_audience, group_by_mailbox
 from association.correspondence.links import FileLink

@@ -1,4 +1,5 @@
 from django.apps import AppConfig
+from django.conf import settings
 from django.core import checks
 
 
@@ -11,4 +12,6 @@ class MembershipConfig(AppConfig):
         from association.membership.checks import check_installation
         from association.membership.directory import maps as maps  # It registers the agenda's base map.
 
-        checks.register(check_installation, "installation")
+        # Django runs a check tagged "database" only when a database is named, as `migrate` does.
+        tags = [] if settings.ALWAYS_CHECK_INSTALLATION else [checks.Tags.database]
+        checks.register(check_installation, "installation", *tags)

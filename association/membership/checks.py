@@ -1,12 +1,12 @@
 """The system check that names what the database lacks to serve a site. `init_site` is its last step."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from typing import Any
 
 from django.conf import settings
 from django.contrib.auth.models import Group
 from django.core import checks
-from django.db import DEFAULT_DB_ALIAS, DatabaseError, connection
+from django.db import DatabaseError, connection
 
 from association.organisations.models import Department
 from cms.backoffice.roles import Role
@@ -16,11 +16,8 @@ from cms.site.pages.models import HomePage
 HINT = f"Run `{MANAGE_COMMAND} prepare` or `{MANAGE_COMMAND} migrate`."
 
 
-def check_installation(databases: Sequence[str] | None = None, **kwargs: object) -> list[checks.Warning]:
+def check_installation(**kwargs: object) -> list[checks.Warning]:
     """Warn of each missing part. An error would also stop the commands that create it."""
-    is_wanted = settings.ALWAYS_CHECK_INSTALLATION if databases is None else DEFAULT_DB_ALIAS in databases
-    if not is_wanted:
-        return []
     try:
         problems = list(_find_problems())
     except DatabaseError as error:

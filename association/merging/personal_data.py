@@ -70,7 +70,7 @@ def journal_refers_to_person(journal: dict, person_id: int) -> bool:
 
 def clear_journals(rows: QuerySet[Merge]) -> int:
     """Delete the journals of merges. Which records were merged, when and by whom is still recorded."""
-    return rows.exclude(journal=None).update(journal=None)
+    return rows.filter(journal__isnull=False).update(journal=None)
 
 
 def purge_journals(rows: QuerySet[Merge]) -> int:
@@ -94,8 +94,10 @@ def erase_from_merges(rows: QuerySet[Merge], subject: Subject) -> None:
     which, so that links sent to other people still work.
     """
     clear_journals(rows.filter(own_merges_q(subject)))
-    Mentions(subject).redact_rows(rows.filter(**PERSON_TYPE_FILTER).exclude(journal=None), "journal")
-    for merge in rows.exclude(**PERSON_TYPE_FILTER).exclude(journal=None).select_for_update(of=("self",)):
+    Mentions(subject).redact_rows(rows.filter(**PERSON_TYPE_FILTER).filter(journal__isnull=False), "journal")
+    for merge in (
+        rows.exclude(**PERSON_TYPE_FILTER).filter(journal__isnull=False).select_for_update(of=("self",))
+    ):
         replaced = [entry | {"before": {}} for entry in merge.journal["entries"] if "into" in entry]
         merge.journal = {"entries": replaced, "erased": True}
         merge.save(update_fields=["journal"])

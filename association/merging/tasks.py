@@ -2,7 +2,7 @@
 
 from django.db.models.signals import post_save
 from django.dispatch import receiver
-from django_tasks import task
+from django.tasks import task
 
 from association.merging.registry import get_mergeables
 from association.merging.services.detection import scan

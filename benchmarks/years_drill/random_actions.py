@@ -13,7 +13,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from functools import cache, partial
-from os.path import commonprefix
 from urllib.parse import urlencode
 
 from django.contrib.admin.utils import quote
@@ -30,6 +29,7 @@ from benchmarks.years_drill.outsiders import Outsiders
 from benchmarks.years_drill.pages import Button, Form, Page, Refused
 from cms.backoffice.roles import Role
 from cms.backoffice.transitions import TransitionView
+from cms.core.words import count_common_prefix
 
 WORKING_DAYS_PER_MONTH = 2
 #: `upheavals.py` switches modules, and switches them on again.
@@ -203,7 +203,7 @@ class Wanderer:
 
         def weigh(name: str) -> float:
             module = _get_module(self.places[name][0])
-            closeness = len(commonprefix([module.split("."), kind.view_class.__module__.split(".")]))
+            closeness = count_common_prefix(module.split("."), kind.view_class.__module__.split("."))
             return 30 ** min(closeness, 2) / (1 + self.visits[name])
 
         names = [name for name in self.places if name]

@@ -104,7 +104,7 @@ class RecordViewSet(ModelViewSet):
 
     def get_queryset(self, request: HttpRequest) -> QuerySet:
         """Return the records available to the list, the export, the detail page, the history and actions."""
-        return self.model._default_manager.select_related(*self.select_related)
+        return self.model._default_manager.select_related(*self.select_related or [None])
 
     def can_edit(self, record: Any) -> bool:
         """Return whether the list and the detail page offer « Modifier » for a record in this state."""

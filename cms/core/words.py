@@ -1,9 +1,8 @@
 """Pure functions on search words: normalization and edit distance."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import lru_cache
-from os.path import commonprefix
 
 from cms.core.cleaners import fold_text, normalize_text
 
@@ -67,6 +66,13 @@ def get_max_edit_distance(word: str) -> int:
     return 1 if len(word) < 8 else 2
 
 
+def count_common_prefix(first: Sequence[str], second: Sequence[str]) -> int:
+    for position, (one, other) in enumerate(zip(first, second, strict=False)):
+        if one != other:
+            return position
+    return min(len(first), len(second))
+
+
 def get_edit_distance(first: str, second: str, max_distance: int) -> int:
     """Return the number of insertions, deletions, substitutions and adjacent swaps between two words.
 
@@ -75,7 +81,7 @@ def get_edit_distance(first: str, second: str, max_distance: int) -> int:
     """
     if abs(len(first) - len(second)) > max_distance:
         return max_distance + 1
-    prefix_length = len(commonprefix([first, second]))
+    prefix_length = count_common_prefix(first, second)
     first = first[prefix_length:]
     second = second[prefix_length:]
     if not (first and second):

@@ -54,7 +54,7 @@ def measure_opendocument(content: bytes) -> WorkbookExtent:
     workbook = open_opendocument(content)
     extent = WorkbookExtent()
     for name in workbook.sheet_names:
-        worksheet = workbook.get_sheet_by_name(name)
+        worksheet = workbook.get_sheet_by_name(name, load_merged_cells=False)
         if worksheet.end:
             rows, columns = (position + 1 for position in worksheet.end)
             longest = max(len(str(cell)) for row in worksheet.iter_rows() for cell in row)

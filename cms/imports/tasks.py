@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django_tasks import task
+from django.tasks import task
 
 from cms.core.errors import BusinessRuleError
 from cms.imports import analysis

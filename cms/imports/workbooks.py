@@ -51,7 +51,7 @@ def read_worksheet(content: bytes, notes: list[str], name: str = "") -> Workshee
     try:
         workbook = _open_workbook(content)
         names = _find_tables(workbook)
-        worksheet = workbook.get_sheet_by_name(name or names[0])
+        worksheet = workbook.get_sheet_by_name(name or names[0], load_merged_cells=True)
         if others := [f"« {other} »" for other in names if other != worksheet.name]:
             notes.append(
                 f"Seule la feuille « {worksheet.name} » est lue. À importer séparément : "
@@ -91,7 +91,7 @@ def iter_all_worksheet_rows(content: bytes) -> Iterator[list]:
     try:
         workbook = _open_workbook(content)
         for index in range(len(workbook.sheet_names)):
-            yield from workbook.get_sheet_by_index(index).iter_rows()
+            yield from workbook.get_sheet_by_index(index, load_merged_cells=False).iter_rows()
     except PARSE_ERRORS:
         raise BusinessRuleError(DAMAGED_WORKBOOK_MESSAGE) from None
 
@@ -100,7 +100,9 @@ def read_tables(content: bytes) -> list[WorksheetRows]:
     """Return the worksheets of `list_tables()` as stored: with their hidden rows, and no cell repeated."""
     try:
         workbook = _open_workbook(content)
-        worksheets = map(workbook.get_sheet_by_name, _find_tables(workbook))
+        worksheets = (
+            workbook.get_sheet_by_name(name, load_merged_cells=False) for name in _find_tables(workbook)
+        )
         return [WorksheetRows(worksheet.name, _iter_rows(worksheet)) for worksheet in worksheets]
     except PARSE_ERRORS:
         raise BusinessRuleError(DAMAGED_WORKBOOK_MESSAGE) from None
@@ -118,7 +120,8 @@ def _find_tables(workbook: CalamineWorkbook) -> list[str]:
     tables = []
     cell_count = 0
     for index in visible:
-        worksheet = workbook.get_sheet_by_index(index)  # Load one at a time, as each may be very large.
+        # Load one at a time, as each may be very large.
+        worksheet = workbook.get_sheet_by_index(index, load_merged_cells=False)
         cell_count += worksheet.height * worksheet.width
         if len(visible) > MAX_WORKSHEETS or cell_count > MAX_GRID_CELLS:
             raise BusinessRuleError(

@@ -29,6 +29,7 @@ def get_logging_config(*, level: str, security_syslog: str, has_admin_emails: bo
             # A rejected upload or a wrong URL is not an incident.
             "django.request": {"level": "ERROR"},
             # The task queue logs each start and stop, which cron would e-mail every minute.
+            "django.tasks": {"level": "WARNING"},
             "django_tasks": {"level": "WARNING"},
             "django_tasks_db": {"level": "WARNING"},
             # This library logs each bounce detector that it tries.

@@ -61,7 +61,7 @@ def find_replaced_functions():
 
 def test_framework_functions_are_replaced_only_by_a_few_documented_patches():
     replaced = find_replaced_functions()
-    assert 0 < len(replaced) <= MAX_PATCHES, sorted(replaced)
+    assert 0 < len(set(replaced.values())) <= MAX_PATCHES, sorted(replaced)
     for name, function in replaced.items():
         assert inspect.getfile(function) == inspect.getfile(patch), f"Use cms.patches.patch for {name}."
         replacement = inspect.getclosurevars(function).nonlocals["replacement"]

@@ -8,7 +8,7 @@ from types import CodeType, ModuleType
 
 import pytest
 from django.conf import settings
-from django_tasks.base import Task
+from django.tasks import Task
 
 from tests.packages import PRODUCT_PACKAGES
 

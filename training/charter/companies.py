@@ -64,7 +64,7 @@ def get_named_companies(course_ids: Collection[int]) -> dict[int, list[str]]:
         .values_list(Value(0), JSONArray("name"), Value(False))
     )
     texts: dict[int, set[str]] = defaultdict(set)
-    for course_id, row, is_html in funders.union(*selections):
+    for course_id, row, is_html in funders.union(*selections).order_by():
         texts[course_id].update(_to_plain_text(text) if is_html else text for text in row if text)
     companies = sorted(texts[0])
     return {

@@ -93,7 +93,8 @@ def _get_statutes_changes(since: date) -> Iterator[Change]:
     )
     votes = Resolution.objects.filter(STATUTES_AMENDMENT, item__meeting__starts_at__date__gte=since)
     days = versions.order_by().values_list("adopted_on", flat=True)
-    for day in days.union(votes.order_by().values_list("item__meeting__starts_at__date", flat=True)):
+    vote_days = votes.order_by().values_list("item__meeting__starts_at__date", flat=True)
+    for day in days.union(vote_days).order_by():
         yield Change(day, f"statutes:{day}")
 
 

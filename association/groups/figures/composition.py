@@ -123,7 +123,7 @@ def _load_disciplines(people: QuerySet) -> tuple[dict[int, dict[str, str]], dict
     professions = _build_union_query(Person.professions.through, people, "profession", "label")
     specialties = _build_union_query(Person.specialties.through, people, "specialty", "family")
     by_kind = {"profession": {}, "specialty": {}}
-    for _, code, kind, person, value in sorted(professions.union(specialties, all=True)):
+    for _, code, kind, person, value in sorted(professions.union(specialties, all=True).order_by()):
         by_kind[kind].setdefault(person, {})[code] = value
     return by_kind["profession"], by_kind["specialty"]
 

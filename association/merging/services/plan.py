@@ -228,7 +228,7 @@ def load_sides(
     compared: dict[str, FieldComparison],
 ) -> MergeSides:
     """Load the rows of a relation's table for both records."""
-    rows = relation.model_class._base_manager.select_related(*relation.related).order_by("pk")
+    rows = relation.model_class._base_manager.select_related(*relation.related or [None]).order_by("pk")
     if relation.content_type_field:
         prefix = relation.content_type_field
         meta = mergeable.model._meta

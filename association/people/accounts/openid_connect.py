@@ -90,7 +90,7 @@ class CheckedOAuth2Adapter(BaseOpenIDAdapter):
             algorithm, key = fetch_key(id_token, config["jwks_uri"], lookup_kid_jwk)
             claims = jwt.decode(
                 id_token,
-                key=key,
+                key=jwt.Key.load(key, algorithm),
                 algorithms=[algorithm],
                 issuer=config["issuer"],
                 audience=app.client_id,

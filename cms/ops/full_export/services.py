@@ -12,8 +12,8 @@ from django.conf import settings
 from django.core.files import File
 from django.core.files.storage import storages
 from django.db import transaction
+from django.tasks import task
 from django.utils import timezone
-from django_tasks import task
 
 from cms.core.errors import BusinessRuleError
 from cms.ops.backup.bucket import delete_noncurrent_versions

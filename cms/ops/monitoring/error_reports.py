@@ -48,7 +48,11 @@ EMAIL_FOOTER = (
 )
 TAG_LABELS = {"reference": "Référence", "route": "Page", "job": "Tâche", "check": "Contrôle"}
 #: What a subject says in place of a library's message, by the start of its logger's name.
-LIBRARY_TITLES = {"django.request": "Une page est en erreur", "django_tasks": "Une tâche de fond a échoué"}
+LIBRARY_TITLES = {
+    "django.request": "Une page est en erreur",
+    "django.tasks": "Une tâche de fond a échoué",
+    "django_tasks": "Une tâche de fond a échoué",
+}
 #: A message starts with a French sentence. Its technical details follow a colon or a semicolon, or a bracket.
 DETAILS_PATTERN = re.compile(r"\s[:;(]")
 #: Machines note what they report in both caches, the database's and Redis: either may be what failed.

@@ -1,7 +1,7 @@
 """Background tasks that repair the search index, every night and on demand."""
 
 from django.dispatch import receiver
-from django_tasks import task
+from django.tasks import task
 
 from cms.core.modules import modules_changed
 from cms.ops.jobs.recovery import resumable

@@ -17,8 +17,8 @@ from django.core.files.storage import storages
 from django.db import transaction
 from django.db.models import Model, ProtectedError, Q
 from django.dispatch import receiver
+from django.tasks import task
 from django.utils import timezone
-from django_tasks import task
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.images import get_image_model
 from wagtail.log_actions import registry as log_registry

@@ -206,7 +206,7 @@ def _get_first_register_years(year: ReportingYear) -> dict[str, int]:
         model.objects.order_by().values_list(Value(key)).annotate(first_year=Min(ExtractYear(field)))
         for key, (model, field) in REGISTERS.items()
     )
-    return {key: first_year or MAXYEAR for key, first_year in first.union(*others, all=True)}
+    return {key: first_year or MAXYEAR for key, first_year in first.union(*others, all=True).order_by()}
 
 
 def get_first_recorded_year(code: str, year: ReportingYear) -> int:

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.db.models import Q
+from django.tasks import task
 from django.utils import timezone
-from django_tasks import task
 
 from association.membership.representatives.services import (
     get_organisation_recipients,

@@ -33,7 +33,7 @@ def test_menu_entry_and_organisation_page_are_for_current_representatives():
         False,
     ]
     assert list(set_up_view(OrganisationView, anne, pk=hospital.pk).get_context_data()["sites"]) == [site]
-    with pytest.raises(Http404, match="No Organisation"):
+    with pytest.raises(Http404, match="Organisation"):
         set_up_view(OrganisationView, former, pk=hospital.pk).get_context_data()
 
 

@@ -39,11 +39,10 @@ def test_check_names_each_missing_part_until_migrate_adds_it():
     assert get_messages(databases=["default"]) == []
 
 
-def test_only_development_checks_the_database_unasked(settings, monkeypatch):
+def test_database_is_checked_only_when_it_is_named_except_in_development(monkeypatch):
     monkeypatch.setattr(connection.introspection, "table_names", list)
-    assert get_messages() == []
-    settings.ALWAYS_CHECK_INSTALLATION = True
-    assert get_messages() == ["The tables of the database are missing."]
+    assert "installation.W001" not in [message.id for message in run_checks()]
+    assert get_messages(databases=["default"]) == ["The tables of the database are missing."]
 
 
 def test_flush_and_partial_migrate_create_no_page():

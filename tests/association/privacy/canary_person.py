@@ -12,7 +12,7 @@ from django.contrib.sessions.backends.db import SessionStore
 from django.contrib.sessions.models import Session
 from django.core.files.base import ContentFile
 from django.db import connection, models
-from django_tasks import TaskResultStatus
+from django.tasks import TaskResultStatus
 from wagtail.models import Page
 
 from association.custom_fields.models import CustomField

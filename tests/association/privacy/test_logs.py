@@ -65,7 +65,7 @@ def run_user_journeys(client, administrator):
 
 def test_logs_and_task_arguments_contain_no_personal_data(client, site, create_staff_user, caplog):
     caplog.set_level(logging.INFO)
-    for name in ("django.request", "django_tasks", "django_tasks_db", "allauth"):
+    for name in ("django.request", "django.tasks", "django_tasks", "django_tasks_db", "allauth"):
         caplog.set_level(logging.DEBUG, logger=name)
     secrets = run_user_journeys(client, create_staff_user(Role.NETWORK_ADMINISTRATOR))
     logging.getLogger("cms").info("the control: a line is read here")

@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 from django.db.models import Q, prefetch_related_objects
+from django.tasks import task
 from django.utils import timezone
-from django_tasks import task
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError

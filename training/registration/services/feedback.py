@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 from django.db.models import Case, F, QuerySet, When
+from django.tasks import task
 from django.utils import timezone
-from django_tasks import task
 
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.tasks import task
 from django.utils import timezone
-from django_tasks import task
 
 from association.people.models import Person, PersonEmail
 from association.people.rules.duplicates import is_same_name

@@ -14,8 +14,8 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 from django.db.models import Q
+from django.tasks import task
 from django.utils import timezone
-from django_tasks import task
 
 from association.people.models import PersonEmail
 from cms.core.french import format_list

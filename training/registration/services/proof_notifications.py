@@ -1,6 +1,6 @@
 """The e-mail that tells the author of an order, or an employer, that its proof can be downloaded."""
 
-from django_tasks import task
+from django.tasks import task
 
 from association.finance.links import InvoiceLink
 from association.finance.models import Invoice, InvoiceLine

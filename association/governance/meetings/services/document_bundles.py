@@ -12,7 +12,7 @@ from hashlib import sha256
 
 from django.core.files.base import ContentFile
 from django.core.files.storage import storages
-from django_tasks import task
+from django.tasks import task
 
 from association.governance.meetings.agenda_materials import get_readable_documents
 from association.governance.meetings.convocation_document import get_meeting_header_data

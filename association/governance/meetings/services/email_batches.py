@@ -9,8 +9,8 @@ from datetime import timedelta
 from functools import partial
 
 from django.db import transaction
+from django.tasks import task
 from django.utils import timezone
-from django_tasks import task
 
 from association.governance.meetings.services.meeting_emails import (
     Recipient,

@@ -1,7 +1,7 @@
 """Members' answers in a roll-call vote, and the e-mails that notify them of what was recorded."""
 
 from django.db.models import F
-from django_tasks import task
+from django.tasks import task
 
 from association.governance.meetings.services.vote_warnings import notify_vote_activity
 from association.governance.models import Ballot, Elector

@@ -180,7 +180,10 @@ class Handler(BaseHTTPRequestHandler):
             "nonce": visit["nonce"],
         }
         return jwt.encode(
-            token | self.server.tokens, self.server.signing_key, algorithm="RS256", headers={"kid": "essai"}
+            token | self.server.tokens,
+            jwt.Key.load(self.server.signing_key, "RS256"),
+            algorithm="RS256",
+            headers={"kid": "essai"},
         )
 
     def answer(self, data, status=200):

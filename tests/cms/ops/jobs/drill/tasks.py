@@ -6,7 +6,7 @@ import time
 from django.conf import settings
 from django.contrib.auth.models import Group
 from django.db import connection, transaction
-from django_tasks import task
+from django.tasks import task
 
 from cms.ops.jobs.recovery import on_recovery, resumable
 from cms.ops.jobs.registry import periodic
