@@ -51,7 +51,10 @@ def read_worksheet(content: bytes, notes: list[str], name: str = "") -> Workshee
     try:
         workbook = _open_workbook(content)
         names = _find_tables(workbook)
-        worksheet = workbook.get_sheet_by_name(name or names[0], load_merged_cells=True)
+        # The library does not read the merged cells of an OpenDocument file.
+        worksheet = workbook.get_sheet_by_name(
+            name or names[0], load_merged_cells=not is_opendocument(content)
+        )
         if others := [f"« {other} »" for other in names if other != worksheet.name]:
             notes.append(
                 f"Seule la feuille « {worksheet.name} » est lue. À importer séparément : "

@@ -272,15 +272,15 @@ def test_duplicate_has_team_questions_and_session_but_no_funding(db):
     assert not latest_charter(copy).lines.exists() and Course.objects.online().get() == course
 
 
-def test_first_published_event_brings_its_section_and_menu_entry(site):
+def test_first_published_event_brings_its_section_and_menu_entry(post, site):
     site.catalogue.delete()
     settings = MenuAndFooterSettings.load()
     settings.menu = [("entry", {"label": "Financements", "page": site.register, "links": []})]
     settings.save()
-    course = training_factories.create_course()
+    post(title="Brouillon", draft="1")
     assert not CataloguePage.objects.live().exists()
 
-    publish_on_declaration(charter=latest_charter(course), user=UserFactory())
+    post()
 
     assert CataloguePage.objects.live().get().show_in_menus
     entries = MenuAndFooterSettings.load().menu

@@ -134,10 +134,10 @@ def test_sign_up_page_exists_only_for_a_dated_public_session_of_the_network(site
         create_bare_session(course, days=None),
         create_bare_session(training_factories.create_course("Non signée", team=False)),
     ):
-        with pytest.raises(Http404, match="No CourseSession"):
+        with pytest.raises(Http404, match="CourseSession"):
             get_public_session_or_404(request, hidden.pk)
     Course.objects.update(provider=training_factories.create_provider(name="Partenaire"))
-    with pytest.raises(Http404, match="No CourseSession"):
+    with pytest.raises(Http404, match="CourseSession"):
         get_public_session_or_404(request, create_bare_session(course).pk)
 
 

@@ -222,9 +222,9 @@ def test_answer_serves_a_waiting_course_unless_it_is_published_and_over(
 
 def test_link_of_a_replaced_version_leads_to_the_same_person_and_course(published):
     interest = published.interests.get()
+    update(open_with_same_speaker(published, "Autre"), version=9)
     CourseTrainer.objects.create(course=published.course, trainer=create_trainer(last_name="Zola"))
     following = open_version(course=published.course).interests.get(person=interest.person)
-    update(open_with_same_speaker(published, "Autre"), version=9)
     assert [InterestsLink.get_target(pk) for pk in (0, interest.pk)] == [None, interest]
     update(published, state="amended")
     assert InterestsLink.get_target(interest.pk) == following
