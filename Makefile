@@ -176,7 +176,7 @@ screenshots: $(VENV)/.dev ## Retake the screenshots of the manual and the README
 	$(MANAGE) take_screenshots
 
 .PHONY: lock
-lock: $(VENV)/bin/python ## Pin the dependencies of pyproject.toml in requirements/ (UPGRADE=1: to their latest versions)
+lock: $(VENV)/pyvenv.cfg ## Pin the dependencies of pyproject.toml in requirements/ (UPGRADE=1: to their latest versions)
 	$(BIN)/pip install --quiet --disable-pip-version-check uv
 	$(BIN)/python .ci/pin-for-uv  # Without a file, it drops the former versions, which would forbid any change.
 	$(LOCK) -o requirements/base.txt
@@ -192,7 +192,7 @@ freeze-release: $(VENV)/.dev ## Freeze a small database, an archive and the migr
 	DATABASE_URL= .ci/with-postgres $(BIN)/python -m tests.cms.ops.installation.releases
 
 .PHONY: sbom
-sbom: $(VENV)/bin/python ## Write the software bill of materials (CycloneDX) to var/maillage.cdx.json
+sbom: $(VENV)/pyvenv.cfg ## Write the software bill of materials (CycloneDX) to var/maillage.cdx.json
 	$(BIN)/pip install --quiet --disable-pip-version-check uv
 	mkdir -p var && $(BIN)/python .ci/sbom > var/maillage.cdx.json
 
@@ -222,21 +222,22 @@ LIST_DEPRECATIONS := -W default::DeprecationWarning -W default::PendingDeprecati
 prepare: $(VENV)/.run
 	@$(MANAGE) prepare
 
-$(VENV)/bin/python:
+# An environment made for a former version of Python is replaced.
+$(VENV)/pyvenv.cfg: .python-version
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 15))' || \
 		{ echo "Maillage needs Python 3.15 or later: make run PYTHON=python3.15"; exit 1; }
-	$(PYTHON) -m venv $(VENV)
+	$(PYTHON) -m venv --clear $(VENV)
 
-$(VENV)/.run: requirements/base.txt | $(VENV)/bin/python
+$(VENV)/.run: requirements/base.txt $(VENV)/pyvenv.cfg
 	@echo "Installing the Python packages: one to three minutes the first time"
 	@$(PIP_INSTALL) requirements/base.txt
 	@touch $@
 
-$(VENV)/.docs: requirements/docs.txt | $(VENV)/bin/python
+$(VENV)/.docs: requirements/docs.txt $(VENV)/pyvenv.cfg
 	$(PIP_INSTALL) requirements/docs.txt
 	@touch $@
 
-$(VENV)/.dev: requirements/dev.txt | $(VENV)/bin/python
+$(VENV)/.dev: requirements/dev.txt $(VENV)/pyvenv.cfg
 	$(PIP_INSTALL) requirements/dev.txt
 	@touch $@ $(VENV)/.run
 
