@@ -19,6 +19,8 @@ const server = createServer().listen(0, "127.0.0.1", () => {
       },
     ],
     claims: { email: ["email", "email_verified"], profile: ["name"] },
+    // By default, a client that has a secret may do without PKCE. The site must always use it.
+    pkce: { required: () => true },
     findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, ...accounts[sub] }) }),
   });
   server.on("request", provider.callback());
