@@ -1,6 +1,7 @@
 """Two secretaries run one assembly, and each sees the other's changes live."""
 
 import re
+from contextlib import contextmanager
 
 import pytest
 from playwright.sync_api import expect
@@ -8,6 +9,7 @@ from playwright.sync_api import expect
 from association.governance.meetings.models.participants import Presence
 from association.governance.meetings.services import attendance
 from association.governance.meetings.services.badge_codes import make_badge_code
+from association.governance.models import Meeting, RuleSet
 from cms.backoffice.roles import Role
 from tests.association.governance.console_helpers import console_url
 from tests.association.governance.factories import (
@@ -17,6 +19,7 @@ from tests.association.governance.factories import (
     move_start_to_now,
     start_meeting,
 )
+from tests.association.governance.vote_helpers import create_open_assembly
 from tests.browser.conftest import NARROW
 
 SECRETARY = Role.GOVERNANCE_SECRETARY
@@ -39,6 +42,18 @@ def write_resolution(page, text):
     page.get_by_label("Texte mis aux voix").fill(text)
     page.get_by_role("button", name="Enregistrer le texte").click()
     expect(page.get_by_text("prêt à être mis aux voix")).to_be_visible()
+
+
+@contextmanager
+def slow_first_answer(page, url):
+    """Hold back the next request to a URL until the end of the block."""
+    held = []
+    page.route(url, lambda route: route.continue_() if held else held.append(route))
+    with page.expect_request(url):
+        yield
+    while not held:
+        page.wait_for_timeout(10)
+    held[0].continue_()
 
 
 @pytest.fixture
@@ -168,3 +183,48 @@ def test_item_in_hand_takes_the_main_column(open_page_as_role, meeting, assert_a
         item.get_by_label("Résumé des débats").fill("Aucune question.")
     assert meeting.items.get(title="Rapport moral").notes == "Aucune question."
     assert_accessible(page)
+
+
+def test_badges_scanned_during_a_slow_answer_are_all_recorded(open_page_as_role, meeting):
+    RuleSet.objects.update(remote_attendance=True)
+    Meeting.objects.update(mode=Meeting.Mode.MIXED)
+    page = open_page_as_role(SECRETARY)
+    page.goto(console_url(meeting))
+    page.get_by_label("Participation à distance").check()
+    field = page.get_by_label("Enregistrer une arrivée")
+    with slow_first_answer(page, re.compile("/presences/")):
+        for number in (1, 2, 3):
+            field.fill(make_badge_code(get_participant(meeting, f"Hôpitaux {number}")))
+            field.press("Enter")
+    expect(page.get_by_role("button", name="Parti : Hôpitaux")).to_have_count(3)
+    assert Presence.objects.filter(remote=True).count() == 3
+    # The links of the results inherit the checkbox.
+    field.fill("liberaux 1")
+    with page.expect_request(re.compile("/pouvoir/.*distance=1")):
+        page.get_by_role("link", name="Pouvoir sur papier").click()
+
+
+def test_notes_conflict_with_a_colleague_only_and_a_double_click_acts_once(live_server, open_page_as_role):
+    meeting = create_open_assembly(per_college=2)
+    item = meeting.current_item
+    page = open_page_as_role(SECRETARY)
+    page.goto(console_url(meeting))
+    notes = page.get_by_label("Résumé des débats")
+    with slow_first_answer(page, "**/note/"):
+        for text in ("Un.", "Un. Deux."):
+            notes.fill(text)
+            notes.blur()
+    expect(page.locator("[name=lu]")).to_have_value("Un. Deux.")
+
+    meeting.items.filter(pk=item.pk).update(notes="Autre.")
+    notes.fill("Trois.")
+    with page.expect_navigation():
+        page.get_by_role("button", name="Ajouter mon texte à la suite").click()
+    expect(notes).to_have_value("Autre.\nTrois.")
+
+    posts = []
+    page.on("request", lambda request: "/actes/" in request.url and posts.append(request))
+    with slow_first_answer(page, re.compile("/actes/")):
+        page.get_by_role("button", name="Constater le quorum").dblclick()
+    expect(page.locator("#console-said")).to_contain_text("uorum")
+    assert len(posts) == 1

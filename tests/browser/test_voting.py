@@ -3,12 +3,14 @@
 import pytest
 from playwright.sync_api import expect
 
+from association.governance.meetings.services.voting_links import VotingLink
 from association.governance.models import SecretVote
-from association.governance.votes.rules.tallies import AGAINST
-from association.governance.votes.services import ballots
+from association.governance.votes.rules.tallies import AGAINST, FOR, Tally
+from association.governance.votes.services import ballots, paper_counts
 from tests.association.governance.convocation_helpers import create_account_for
 from tests.association.governance.factories import get_participant
 from tests.association.governance.vote_helpers import (
+    appoint_teller,
     cast_member_vote,
     create_open_assembly,
     create_resolution,
@@ -74,3 +76,21 @@ def test_phone_shows_a_new_vote_by_itself_and_lets_it_be_changed(
     phone.get_by_role("button", name="Remplacer mon vote").click()
     expect(phone.get_by_text("Votre vote est enregistré : Contre")).to_be_visible()
     assert_accessible(phone, fits=True)
+
+
+def test_confirmation_sent_again_after_a_server_error_is_still_a_confirmation(live_server, open_page):
+    meeting = create_open_assembly()
+    ballot = ballots.open_ballot(resolution=create_resolution(meeting), secret=True)
+    appoint_teller(meeting, "Libéraux 1")
+    paper_counts.request_confirmation(
+        ballot=ballot, tallies=[Tally(8, 0, 0, {FOR: 5, AGAINST: 3})], user=None
+    )
+    teller = get_participant(meeting, "Libéraux 1")
+    phone = open_page(NARROW)
+    phone.goto(VotingLink(teller, teller.person).path)
+    phone.route(phone.url, lambda route: route.fulfill(status=502, body="<h1>Bad Gateway</h1>"), times=1)
+    phone.get_by_role("button", name="Confirmer ces chiffres").click()
+    expect(phone.get_by_text(LOST)).to_be_visible()
+    expect(phone.get_by_text("Derniers résultats")).to_be_visible()
+    ballot.refresh_from_db()
+    assert ballot.outcome == "adopted"

@@ -88,7 +88,6 @@ HTMX_RELOAD_ATTRS = {
     "hx-target": "#segment",
     "hx-select": "#segment",
     "hx-swap": "outerHTML",
-    "hx-include": "#segment",
 }
 
 

@@ -255,37 +255,38 @@
     if (xhr.status === 403) explainFailure();
   });
 
-  const isSignInPage = (xhr) => xhr.responseURL.includes("/compte/login/");
+  const isSignInPage = (response) => response.raw.url.includes("/compte/login/");
 
   // htmx leaves the page in place, so its requests are checked only once they have failed.
   function holdFailedRequest(event) {
-    const { xhr, requestConfig } = event.detail;
-    const isRefused = xhr.status === 403 || isSignInPage(xhr);
+    const { ctx } = event.detail;
+    const { sourceElement: source, request, response } = ctx;
+    const isRefused = response.status === 403 || isSignInPage(response);
     if (!isRefused || ![...originals.keys()].some(hasUnsavedWork)) return;
-    event.detail.shouldSwap = false;
-    event.detail.isError = true;
+    // Nothing is swapped, and the scripts of the page see an error.
+    event.preventDefault();
     event.stopPropagation();
-    if (requestConfig.verb !== "post") return;
+    htmx.trigger(source, "htmx:response:error", { ctx });
+    if (request.method !== "POST") return;
     showDialog(checkSession() ?? READY, () => {
-      const source = requestConfig.elt;
-      if (source instanceof HTMLFormElement) source.requestSubmit(requestConfig.triggeringEvent?.submitter);
+      if (source instanceof HTMLFormElement) source.requestSubmit(request.submitter);
       else source.dispatchEvent(new Event("change"));
     });
   }
 
-  addEventListener("htmx:beforeSwap", holdFailedRequest, true);
+  addEventListener("htmx:after:request", holdFailedRequest, true);
 
   // This comes before htmx follows a redirect. An element that only previews a form saves nothing.
-  addEventListener("htmx:beforeOnLoad", ({ detail: { xhr, requestConfig } }) => {
-    const source = requestConfig.elt;
-    if (requestConfig.verb !== "post" || !source.matches("form, textarea, button")) return;
-    const isRefused = xhr.status >= 300 || isSignInPage(xhr) || /role="alert"|bo-notice--error/.test(xhr.responseText);
+  addEventListener("htmx:after:request", ({ detail }) => {
+    const { sourceElement: source, request, response, text } = detail.ctx;
+    if (request.method !== "POST" || !source.matches("form, textarea, button")) return;
+    const isRefused = response.status >= 300 || isSignInPage(response) || /role="alert"|bo-notice--error/.test(text);
     if (!isRefused) originals.delete(getForm(source));
   });
 
   // A form that htmx replaces hands its unsaved work to the new one.
-  addEventListener("htmx:afterSwap", ({ target, detail }) => {
-    const sent = detail.requestConfig?.verb === "post" && getForm(detail.requestConfig.elt);
+  addEventListener("htmx:after:settle", ({ target, detail: { task } }) => {
+    const sent = task.type === "main" && task.sourceElement.hasAttribute("hx-post") && getForm(task.sourceElement);
     if (!sent || sent.isConnected || !originals.delete(sent)) return;
     const form = target.closest("form") ?? target.querySelector("form:has([role=alert])");
     if (isKept(form)) originals.set(form, null);

@@ -20,51 +20,63 @@ let queue = Promise.resolve();
 const side = () => document.getElementById("console-side");
 const seen = () => Number(document.getElementById("console-seen").value);
 
-document.body.addEventListener("htmx:beforeSwap", ({ detail }) => {
-  const answer = detail.xhr;
-  const version = Number(answer.getResponseHeader("Meeting-Version") || Infinity);
-  const isRefresh = detail.requestConfig.elt === live;
-  if (answer.responseURL && !new URL(answer.responseURL).pathname.startsWith("/admin/seances/")) {
+// HX-Retarget leaves a selector in place of the element.
+const getTarget = ({ target }) => (typeof target === "string" ? document.querySelector(target) : target);
+
+// The listeners are on the document, where htmx sends the events of an element that has left the page.
+document.addEventListener("htmx:before:swap", (event) => {
+  const { ctx, tasks } = event.detail;
+  const answer = ctx.response.raw;
+  const version = Number(answer.headers.get("Meeting-Version") || Infinity);
+  const isRefresh = ctx.sourceElement === live;
+  if (!new URL(answer.url).pathname.startsWith("/admin/seances/")) {
     // Signed out meanwhile: the page leads to the door, and comes back.
-    detail.shouldSwap = false;
+    event.preventDefault();
     window.location.reload();
   } else if (version < seen()) {
-    detail.shouldSwap = false;
+    event.preventDefault();
   } else if (isRefresh && (version === seen() || live.querySelector(".htmx-request"))) {
     // An action has brought this news already, or is about to.
-    detail.shouldSwap = false;
+    event.preventDefault();
   } else if (isRefresh && live.matches(":active")) {
     // A button that is replaced while it is held down is never clicked: the next refresh brings the news.
-    detail.shouldSwap = false;
-  } else if (detail.requestConfig.elt === said && live.matches(":active")) {
+    event.preventDefault();
+  } else if (ctx.sourceElement === said && live.matches(":active")) {
     // The same goes for the answer to the previous arrival, of which only the message is shown.
-    detail.swapOverride = "none";
+    tasks.find(({ type }) => type === "main").swapSpec.style = "none";
   }
 });
 
-document.body.addEventListener("htmx:beforeSwap", () => {
+document.addEventListener("htmx:before:swap", () => {
   read = side().scrollTop;
   writing = notes() !== null && document.activeElement === notes();
 });
 
-document.body.addEventListener("htmx:afterSwap", () => {
+document.addEventListener("htmx:after:swap", () => {
   side().scrollTop = read;
 });
 
-for (const failure of ["htmx:sendError", "htmx:timeout", "htmx:responseError"]) {
-  document.body.addEventListener(failure, () => {
+for (const failure of ["htmx:error", "htmx:response:error"]) {
+  document.addEventListener(failure, () => {
     lost.hidden = false;
   });
 }
 
-document.body.addEventListener("htmx:afterRequest", ({ detail }) => {
+document.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
   // The answer to a later click does not hide the failure of an earlier one: the next refresh does.
-  if (detail.successful && waiting.size === 0) {
+  if (ctx.response.status < 400 && waiting.size === 0) {
     lost.hidden = true;
   }
 });
 
-// htmx forgets a waiting request once its form is replaced, as the roll is by every answer. So these clicks
+// htmx reads a form before its request waits. Notes that waited for the previous save would conflict with it.
+document.addEventListener("htmx:before:request", ({ detail: { ctx } }) => {
+  if (ctx.sourceElement === notes()) {
+    ctx.request.body.set("lu", notes().form.elements.lu.value);
+  }
+});
+
+// A waiting request is dropped once its form is replaced, as the roll is by every answer. So these clicks
 // are read at once, then sent in turn from an element that stays.
 function queuePresence(event) {
   const { target: form, submitter } = event;
@@ -91,9 +103,9 @@ function queuePresence(event) {
 document.addEventListener("submit", queuePresence, { capture: true });
 
 // A swap takes the focus away with the button that had it.
-document.body.addEventListener("htmx:afterSettle", ({ detail }) => {
+document.addEventListener("htmx:after:swap", ({ detail: { ctx } }) => {
   const form = desk.querySelector("[autofocus]");
-  if (detail.target === desk && form) {
+  if (getTarget(ctx) === desk && form) {
     form.focus();
   } else if (writing) {
     notes()?.focus({ preventScroll: true });
@@ -103,10 +115,10 @@ document.body.addEventListener("htmx:afterSettle", ({ detail }) => {
 });
 
 // The agenda stays in sight far down the roll, so the item that one opens from it may be off screen.
-document.body.addEventListener("htmx:afterSettle", ({ detail }) => {
+document.addEventListener("htmx:after:swap", ({ detail: { ctx } }) => {
   const item = live.querySelector(".console-current");
-  const changesItem = detail.requestConfig.triggeringEvent?.submitter?.name === "point";
-  if (item && detail.target === live && changesItem) {
+  const changesItem = ctx.request.submitter?.name === "point";
+  if (item && getTarget(ctx) === live && changesItem) {
     item.scrollIntoView({ block: item.offsetHeight < window.innerHeight * 0.8 ? "nearest" : "start" });
   }
 });
@@ -119,7 +131,7 @@ live.addEventListener("click", (event) => {
 });
 
 // What was read or typed is done with: the next badge begins on an empty field.
-document.body.addEventListener("noted", () => {
+document.addEventListener("noted", () => {
   if (field) {
     field.value = "";
   }
@@ -138,7 +150,8 @@ let isSearchWanted = false;
 function cancelSearch() {
   isSearchWanted = false;
   if (field) {
-    htmx.trigger(field, "htmx:abort");
+    // The event must not bubble: it would also abort the arrival that the form is sending.
+    field.dispatchEvent(new Event("htmx:abort"));
   }
 }
 
@@ -146,7 +159,7 @@ field?.addEventListener("input", () => {
   isSearchWanted = true;
 });
 
-field?.addEventListener("htmx:confirm", (event) => {
+field?.addEventListener("htmx:config:request", (event) => {
   if (!isSearchWanted) {
     event.preventDefault();
   }
@@ -159,6 +172,15 @@ document.addEventListener("click", (event) => {
     cancelSearch();
   }
 });
+
+// htmx sends nothing for a click that asks for a new tab or window, yet cancels it. The link also works as a page.
+function leaveToBrowser(event) {
+  if ((event.ctrlKey || event.metaKey || event.shiftKey) && event.target.closest("a[hx-get]")) {
+    event.stopPropagation();
+  }
+}
+
+document.addEventListener("click", leaveToBrowser, { capture: true });
 
 // At a roll call, a letter presses the button of the name one is at.
 document.addEventListener("keydown", (event) => {

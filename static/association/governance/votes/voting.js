@@ -3,12 +3,12 @@
 // by page.
 const AGAIN = 3000;
 const lost = document.getElementById("vote-lost");
-// The form that has no answer yet: it stays as it was sent.
+// The form that has no answer yet, which stays as it was sent, and the button that was pressed.
 let unsent = null;
 
 function sendAgain() {
   if (unsent) {
-    unsent.requestSubmit();
+    unsent.form.requestSubmit(unsent.button);
   }
 }
 
@@ -19,44 +19,46 @@ function say(isLost) {
   }
 }
 
-function failed({ detail }) {
-  const form = detail.elt.matches("form") ? detail.elt : null;
-  const { status } = detail.xhr;
-  // Too many at once, or a server that restarts: as good as no connection.
-  if (status && status < 500 && status !== 429) {
-    if (form) {
-      // The site says why on a page of its own.
-      form.submit();
-    }
-    return;
-  }
-  if (form) {
-    unsent = form;
-    form.inert = true;
+function failed({ sourceElement, request }) {
+  if (sourceElement.matches("form")) {
+    unsent = { form: sourceElement, button: request.submitter };
+    sourceElement.inert = true;
     setTimeout(sendAgain, AGAIN);
   }
   say(true);
 }
 
-for (const failure of ["htmx:sendError", "htmx:timeout", "htmx:responseError"]) {
-  document.body.addEventListener(failure, failed);
-}
+// The body does not hear the failure of an element that has been replaced, and that could not be sent again.
+document.body.addEventListener("htmx:error", ({ detail: { ctx } }) => {
+  if (ctx) {
+    failed(ctx);
+  }
+});
 
-document.body.addEventListener("htmx:afterRequest", ({ detail }) => {
-  if (detail.successful) {
-    // Replaced by now, it is not « detail.elt » any more.
-    if (detail.requestConfig.elt === unsent) {
+document.body.addEventListener("htmx:response:error", ({ detail: { ctx } }) => {
+  const { status } = ctx.response;
+  if (status >= 500 || status === 429) {
+    // A server that restarts, or too many at once: as good as no connection.
+    failed(ctx);
+  } else if (ctx.sourceElement.matches("form")) {
+    // The site says why on a page of its own.
+    ctx.sourceElement.submit();
+  }
+});
+
+document.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
+  if (ctx.response.status < 400) {
+    if (ctx.sourceElement === unsent?.form) {
       unsent = null;
     }
     say(unsent !== null);
   }
 });
 
-document.body.addEventListener("htmx:beforeSwap", ({ detail }) => {
-  const answer = detail.xhr;
-  if (answer.responseURL && new URL(answer.responseURL).pathname !== window.location.pathname) {
+document.addEventListener("htmx:before:swap", (event) => {
+  if (new URL(event.detail.ctx.response.raw.url).pathname !== window.location.pathname) {
     // Signed out meanwhile: the page leads to the door, and comes back.
-    detail.shouldSwap = false;
+    event.preventDefault();
     window.location.reload();
   }
 });
