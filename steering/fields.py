@@ -18,7 +18,9 @@ def long_text_field(name: str, *, blank: bool = True, **options: Any) -> models.
     )
 
 
-def amount_field(name: str, **options: Any) -> models.DecimalField:
+def amount_field(
+    name: str, **options: Any
+) -> models.DecimalField[str | float | Decimal | None, Decimal | None]:
     """Return an optional field for a non-negative amount in euros."""
     positive = [MinValueValidator(Decimal(0))]
     return models.DecimalField(

@@ -67,7 +67,8 @@ def change_tags(
     before = record.custom_values
     record.custom_values = update_values(before, dict.fromkeys(removed) | dict.fromkeys(added, YES))
     if record.custom_values != before:
-        record.save(update_fields=["custom_values", "updated_at"])
+        # Every subclass has `updated_at`, which the stubs look for on the abstract model.
+        record.save(update_fields=["custom_values", "updated_at"])  # type: ignore[misc]
         audit.record(
             record, "backoffice.edit", changes={"custom_values": [before, record.custom_values]}, user=user
         )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 from decimal import Decimal
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Any, Self, TypedDict, cast
 
 from django.db import models
 from django.db.models import Case, F, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
@@ -16,8 +16,12 @@ from association.organisations.models import Organisation
 from association.organisations.rules.sectors import PUBLIC_SIREN_PREFIXES
 from cms.core.dated import today
 from cms.core.french import round_to_cents
+from cms.core.querysets import BaseQuerySet
 
 if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
+    from association.finance.models import Invoice
     from association.people.models import User
 
 
@@ -82,7 +86,15 @@ def build_balance(model: type[models.Model], on: date | None, path: str = "") ->
     }
 
 
-class CustomerRecordQuerySet(QuerySet):
+class Balance(TypedDict):
+    paid_sum: Decimal
+    credited_sum: Decimal
+    written_off_sum: Decimal
+    outstanding_sum: Decimal
+    state: str
+
+
+class CustomerRecordQuerySet(BaseQuerySet):
     def for_customer(self, record: Any) -> Self:
         """Return the rows of the customer of an invoice, a payment or a `Customer`."""
         if record.organisation:
@@ -102,7 +114,7 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
         """Keep only the invoices of training, unless the user sees the whole ledger."""
         return self if user.has_perm(WHOLE_LEDGER_PERMISSION) else self.filter(source=Source.TRAINING)
 
-    def with_balance(self, on: date | None = None) -> Self:
+    def with_balance(self, on: date | None = None) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Annotate `paid_sum`, `credited_sum`, `written_off_sum`, `outstanding_sum` and `state`.
 
         An invoice is overdue from the day after its due date.
@@ -112,13 +124,13 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
                 because they say that the amount was never owed.
         """
         if on is None and "outstanding_sum" in self.query.annotations:
-            return self
+            return cast("InvoiceQuerySet[WithAnnotations[Invoice, Balance]]", self)
         return self.annotate(**build_balance(self.model, on))
 
-    def unpaid(self, on: date | None = None) -> Self:
+    def unpaid(self, on: date | None = None) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return the invoices that have an outstanding balance, overdue or not."""
         issued = self.filter(issued_on__lte=on) if on else self
-        return issued.with_balance(on).filter(outstanding_sum__gt=0)
+        return issued.with_balance(on).filter(outstanding_sum__gt=Decimal(0))
 
     def build_amount_owed(self, organisation: OuterRef, on: date | None = None) -> Round:
         """Return an expression for « Reste dû »: what an organisation is invoiced for and has not paid.
@@ -135,11 +147,11 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
         amounts = Organisation.objects.values_list(self.build_amount_owed(OuterRef("pk")), flat=True)
         return round_to_cents(amounts.get(pk=organisation.pk))
 
-    def late(self, on: date | None = None) -> Self:
+    def late(self, on: date | None = None) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return the invoices whose `state` is LATE. Filtering on it would repeat seven subqueries."""
-        return self.filter(due_on__lt=on or today()).with_balance(on).filter(outstanding_sum__gt=0)
+        return self.filter(due_on__lt=on or today()).with_balance(on).filter(outstanding_sum__gt=Decimal(0))
 
-    def disputed(self) -> Self:
+    def disputed(self) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return the invoices that are unpaid because the holder of a card has disputed their payment."""
         disputes = (Checkout.Dispute.OPEN, Checkout.Dispute.LOST)
         invoices = self.model.objects.filter(allocations__payment__checkout__dispute__in=disputes)
@@ -147,24 +159,26 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
             Q(pk__in=invoices.values("pk")) | Q(pk__in=invoices.values("replaced_by"))
         ).unpaid()
 
-    def to_deposit(self) -> Self:
+    def to_deposit(self) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return what public bodies, which accept invoices only there, await on Chorus Pro.
 
         These are their unpaid invoices, and the credit notes of an invoice that is or will be there. A
         customer without a record is known to be public by its SIRET.
         """
         is_public = Q(organisation=None, siret__regex=f"^({'|'.join(PUBLIC_SIREN_PREFIXES)})")
-        rows = self.filter(is_public | Q(organisation__sector=Organisation.Sector.PUBLIC), deposited_on=None)
-        rows = rows.exclude(number__startswith=Series.IMPORTED).with_balance()
-        unpaid = rows.filter(outstanding_sum__gt=0).order_by().values("pk")
+        public = self.filter(
+            is_public | Q(organisation__sector=Organisation.Sector.PUBLIC), deposited_on=None
+        )
+        rows = public.exclude(number__startswith=Series.IMPORTED).with_balance()
+        unpaid = rows.filter(outstanding_sum__gt=Decimal(0)).order_by().values("pk")
         is_credited = Q(corrected_invoice__deposited_on__isnull=False) | Q(corrected_invoice__in=unpaid)
         return rows.filter(Q(outstanding_sum__gt=0) | is_credited)
 
-    def rejected(self) -> Self:
+    def rejected(self) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return the documents that Chorus Pro has sent back and that are still to deposit."""
         return self.to_deposit().filter(rejected_on__isnull=False)
 
-    def deposited(self) -> Self:
+    def deposited(self) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return the deposits that may yet be rejected: unpaid invoices, and recent credit notes."""
         first_day = today() - MAX_REJECTION_DELAY
         is_recent_credit_note = Q(corrected_invoice__isnull=False, deposited_on__gte=first_day)

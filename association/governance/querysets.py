@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from datetime import date
-from typing import Self
+from datetime import date, datetime
+from typing import TYPE_CHECKING, Self, TypedDict
 
 from django.db import models
 from django.db.models import Case, Count, Exists, F, OuterRef, Prefetch, Q, QuerySet, Subquery, Value, When
@@ -14,9 +14,15 @@ from association.governance.bodies.rules.statutes import VersionStatus
 from association.governance.meetings.rules.meetings import ItemKind, MeetingState
 from association.people.models import Affiliation, Person, User
 from cms.core.dated import DatedQuerySet, active_on_q, today
+from cms.core.querysets import BaseQuerySet
+
+if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
+    from association.governance.models import Participant
 
 
-class BodyQuerySet(models.QuerySet):
+class BodyQuerySet(BaseQuerySet):
     def in_use(self) -> Self:
         return self.filter(in_use=True)
 
@@ -120,14 +126,14 @@ class MandateQuerySet(DatedQuerySet):
         return self.annotate(
             is_still_member=Q(seat__college=None)
             | Q(organisation=None)
-            | Exists(members.filter(college_id=OuterRef("seat__college")))
+            | Q(Exists(members.filter(college_id=OuterRef("seat__college"))))
         )
 
     def visible_to(self, user: User) -> Self:
         return self.filter(person__user=user)
 
 
-class RuleSetQuerySet(models.QuerySet):
+class RuleSetQuerySet(BaseQuerySet):
     def in_force(self, on: date | None = None) -> Self:
         """Keep the versions that took effect by that day, latest first: the first is the one in force."""
         return self.filter(effective_on__lte=on or today()).order_by("-effective_on")
@@ -162,7 +168,7 @@ class RuleSetQuerySet(models.QuerySet):
         )
 
 
-class MeetingQuerySet(models.QuerySet):
+class MeetingQuerySet(BaseQuerySet):
     def with_lacking_quorum(self) -> Self:
         """Annotate `lacked_quorum` and `called_again`.
 
@@ -178,7 +184,7 @@ class MeetingQuerySet(models.QuerySet):
         )
 
 
-class AgendaItemQuerySet(models.QuerySet):
+class AgendaItemQuerySet(BaseQuerySet):
     def deciding(self) -> Self:
         """Keep the items that call for a decision, and so need a quorum."""
         return self.filter(kind__in=ItemKind.deciding())
@@ -209,7 +215,7 @@ class AgendaItemQuerySet(models.QuerySet):
         return self.awaiting_decision().annotate(had_quorum=last).filter(had_quorum=False)
 
 
-class AnswerQuerySet(models.QuerySet):
+class AnswerQuerySet(BaseQuerySet):
     def valid(self) -> Self:
         """Keep the valid answers: those given since answers were last reset, which a change of day does."""
         asked = "participant__meeting__answers_reset_at"
@@ -221,7 +227,26 @@ class AnswerQuerySet(models.QuerySet):
         return self.valid().filter(~Exists(later), kind="delegate", participant__removed_at=None)
 
 
-class ParticipantQuerySet(models.QuerySet):
+class SeatChanges(TypedDict):
+    is_current: bool
+    remaining_person: int | None
+
+
+class LatestAnswer(TypedDict):
+    answer: str
+    answered_at: datetime | None
+    answer_deputy: int | None
+
+
+class ProxyAnnotation(TypedDict):
+    has_given_proxy: bool
+
+
+class PresenceAnnotation(TypedDict):
+    is_present: bool
+
+
+class ParticipantQuerySet(BaseQuerySet):
     def voting(self) -> Self:
         """Keep the participants that have voting rights, and so count towards the quorum."""
         return self.filter(vote_weight__gt=0, no_vote_reason="")
@@ -229,7 +254,7 @@ class ParticipantQuerySet(models.QuerySet):
     def on_roll(self) -> Self:
         return self.filter(removed_at=None)
 
-    def with_seat_changes(self) -> Self:
+    def with_seat_changes(self) -> ParticipantQuerySet[WithAnnotations[Participant, SeatChanges]]:
         """Alias `is_current` and annotate `remaining_person`, which say who may act for a seat.
 
         The first is false for a seat that is off the roll, or whose holder has changed and that waits for the
@@ -252,7 +277,7 @@ class ParticipantQuerySet(models.QuerySet):
             remaining_person=Case(When(is_current=False, removed_at=None, then=person))
         )
 
-    def visible_to(self, user: User) -> Self:
+    def visible_to(self, user: User) -> ParticipantQuerySet[WithAnnotations[Participant, SeatChanges]]:
         """Keep the invited participants for which a user is a holder, deputy, representative or guest.
 
         Mandates and representatives are those of the day of the meeting if it is upcoming or open (even past
@@ -271,7 +296,7 @@ class ParticipantQuerySet(models.QuerySet):
             invited_at__isnull=False,
         )
 
-    def convening(self, person: Person) -> Self:
+    def convening(self, person: Person) -> ParticipantQuerySet[WithAnnotations[Participant, LatestAnswer]]:
         """Keep the invited participants for which a person is asked to come, as of the day of `visible_to()`.
 
         A guest and a holder always are. A deputy is if the answer names them, or if there is no holder.
@@ -334,12 +359,12 @@ class ParticipantQuerySet(models.QuerySet):
         """Select the related rows needed to display a participant's name and college."""
         return self.select_related("organisation", "person", "college", "seat__body")
 
-    def with_proxy(self) -> Self:
+    def with_proxy(self) -> ParticipantQuerySet[WithAnnotations[Participant, ProxyAnnotation]]:
         """Annotate `has_given_proxy`: whether the participant has given a proxy that is still active."""
         given = self.model._meta.get_field("given_proxies").related_model.objects
         return self.annotate(has_given_proxy=Exists(given.filter(giver=OuterRef("pk"), ended_at=None)))
 
-    def with_answer(self) -> Self:
+    def with_answer(self) -> ParticipantQuerySet[WithAnnotations[Participant, LatestAnswer]]:
         """Annotate `answer`, `answered_at` and `answer_deputy` from the latest valid answer."""
         last = self.model._meta.get_field("answers").related_model.objects
         last = last.valid().filter(participant=OuterRef("pk")).order_by("-pk")
@@ -349,7 +374,7 @@ class ParticipantQuerySet(models.QuerySet):
             answer_deputy=Subquery(last.values("deputy")[:1]),
         )
 
-    def with_presence(self) -> Self:
+    def with_presence(self) -> ParticipantQuerySet[WithAnnotations[Participant, PresenceAnnotation]]:
         """Annotate `is_present`: whether somebody is currently present for the participant."""
         presences = self.model._meta.get_field("presences").related_model.objects
         return self.annotate(is_present=Exists(presences.filter(participant=OuterRef("pk"), left_at=None)))
@@ -378,7 +403,7 @@ class ResolutionQuerySet(models.QuerySet):
         )
 
 
-class WrittenVoteQuerySet(models.QuerySet):
+class WrittenVoteQuerySet(BaseQuerySet):
     def valid(self) -> Self:
         """Keep the votes on texts that have been neither reworded nor withdrawn since."""
         return self.filter(text=F("resolution__text")).exclude(resolution__state="withdrawn")
@@ -393,7 +418,7 @@ class WrittenVoteQuerySet(models.QuerySet):
         return self.valid().filter(participant__in=voting.filter(meeting=meeting))
 
 
-class BallotQuerySet(models.QuerySet):
+class BallotQuerySet(BaseQuerySet):
     def running(self) -> Self:
         return self.filter(state__in=self.model.State.running())
 

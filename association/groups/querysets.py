@@ -1,7 +1,7 @@
 """The querysets of working groups. In every method, `on=None` means today."""
 
 from datetime import date
-from typing import Self
+from typing import TYPE_CHECKING, Self, TypedDict
 
 from django.db import models
 from django.db.models import Case, Count, Exists, OuterRef, Prefetch, Subquery, When
@@ -10,10 +10,22 @@ from django.utils import timezone
 
 from association.people.models import Affiliation, Person, PersonEmail, User
 from cms.core.dated import DatedQuerySet, active_on_q, ends_after_q, today
+from cms.core.querysets import BaseQuerySet
+
+if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
+    from association.groups.models import WorkingGroup
 
 
-class WorkingGroupQuerySet(models.QuerySet):
-    def with_status(self, on: date | None = None) -> Self:
+class StatusAnnotation(TypedDict):
+    status: str | None
+
+
+class WorkingGroupQuerySet(BaseQuerySet):
+    def with_status(
+        self, on: date | None = None
+    ) -> WorkingGroupQuerySet[WithAnnotations[WorkingGroup, StatusAnnotation]]:
         """Annotate `status` on a date: active, suspended, or None if closed or not created yet."""
         periods = self.model._meta.get_field("periods").related_model.objects
         return self.annotate(
@@ -103,7 +115,7 @@ class GroupRoleQuerySet(DatedQuerySet):
         )
 
 
-class JoinRequestQuerySet(models.QuerySet):
+class JoinRequestQuerySet(BaseQuerySet):
     def confirmed(self) -> Self:
         """Exclude the requests that anybody may have typed under another's address."""
         return self.exclude(state=self.model.State.UNCONFIRMED)
@@ -114,7 +126,7 @@ class JoinRequestQuerySet(models.QuerySet):
         return self.filter(state=self.model.State.PENDING, group__in=groups.running().values("pk"))
 
 
-class GroupMeetingQuerySet(models.QuerySet):
+class GroupMeetingQuerySet(BaseQuerySet):
     def awaited(self) -> Self:
         """Filter on the meetings that are convened and have not started."""
         return self.filter(state=self.model.State.CONVENED, starts_at__gt=timezone.now())
@@ -128,7 +140,7 @@ class GroupMeetingQuerySet(models.QuerySet):
         return self.filter(models.Q(group__in=group_ids) | Exists(invited))
 
 
-class InviteeQuerySet(models.QuerySet):
+class InviteeQuerySet(BaseQuerySet):
     def still_valid(self, on: date | None = None) -> Self:
         """Filter on the valid sent invitations: those of guests, and of members on the day of the meeting.
 

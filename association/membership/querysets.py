@@ -1,16 +1,29 @@
 """Querysets for memberships and colleges. In every method, `on=None` means today."""
 
 from datetime import date
-from typing import Self
+from typing import TYPE_CHECKING, Self, TypedDict
 
 from django.db import models
 from django.db.models import Case, Exists, F, OuterRef, Q, Subquery, Value, When
 
 from association.membership.rules.lifecycle import ENDING_EVENTS, EventKind, Status
 from cms.core.dated import active_on_q, today
+from cms.core.querysets import BaseQuerySet
+
+if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
+    from association.membership.models import Membership
 
 
-class MembershipQuerySet(models.QuerySet):
+class CollegeAnnotations(TypedDict):
+    college_id: int | None
+    college_name: str | None
+    college_short_name: str | None
+    college_order: int | None
+
+
+class MembershipQuerySet(BaseQuerySet):
     def active(self, on: date | None = None) -> Self:
         """Return the full members on a date: admitted, with the texts signed, neither suspended nor ended.
 
@@ -68,7 +81,9 @@ class MembershipQuerySet(models.QuerySet):
             ),
         )
 
-    def with_college(self, on: date | None = None) -> Self:
+    def with_college(
+        self, on: date | None = None
+    ) -> MembershipQuerySet[WithAnnotations[Membership, CollegeAnnotations]]:
         """Annotate `college_id`, `college_name`, `college_short_name` and `college_order` for a date.
 
         They are None if the membership has no college on that date.
@@ -84,7 +99,7 @@ class MembershipQuerySet(models.QuerySet):
         )
 
 
-class CollegeQuerySet(models.QuerySet):
+class CollegeQuerySet(BaseQuerySet):
     def with_member_count(self, on: date | None = None) -> Self:
         """Annotate `member_count`, the number of active members of the college on a date."""
         on = on or today()

@@ -5,13 +5,13 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING, Self
 
-from django.db import models
 from django.db.models import Exists, OuterRef, Q, Subquery
 
 from association.records.querysets import SearchTextQuerySet
 from cms.core.cleaners import canonical_email
 from cms.core.dated import active_on_q
 from cms.core.errors import BusinessRuleError
+from cms.core.querysets import BaseQuerySet
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -27,7 +27,7 @@ class PersonQuerySet(SearchTextQuerySet):
         has_started = Exists(affiliations.filter(start_on__lte=on, person=OuterRef("pk")))
         return self.filter(Q(created_at__date__lte=on) | has_started)
 
-    def locked(self, person: Person) -> Person:
+    def locked(self: PersonQuerySet[Person], person: Person) -> Person:
         """Reload a person and lock the row until the end of the transaction.
 
         Raises:
@@ -89,7 +89,7 @@ class PersonQuerySet(SearchTextQuerySet):
         return self.filter(pk__in=given.values("person"), name_key__in=own_name, user=None)
 
 
-class PersonEmailQuerySet(models.QuerySet):
+class PersonEmailQuerySet(BaseQuerySet):
     def trusted(self) -> Self:
         """Filter to the addresses that can be used to identify their owner.
 

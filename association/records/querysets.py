@@ -2,12 +2,11 @@
 
 from typing import Self
 
-from django.db import models
-
 from association.records.names import normalize_for_search
+from cms.core.querysets import BaseQuerySet
 
 
-class SearchTextQuerySet(models.QuerySet):
+class SearchTextQuerySet(BaseQuerySet):
     """The base queryset of a model whose `search_text` holds its names and numbers."""
 
     def matching(self, text: str | None) -> Self:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Self
 
 from dateutil.relativedelta import relativedelta
@@ -13,6 +13,7 @@ from association.organisations.models import Organisation, TumourSite
 from care.boards.rules.sites import EVERY_ORGAN, NOT_ORGANS, Dedication
 from care.entries.querysets import EntryQuerySet
 from cms.core.dated import active_on_q, today
+from cms.core.querysets import BaseQuerySet
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -25,7 +26,7 @@ FOR_RARE_CANCERS = Q(dedicated_to=Dedication.RARE) | Q(kind="rares")
 FOR_ONE_SITUATION = FOR_ONE_AGE | FOR_RARE_CANCERS
 
 
-def get_managed_organisation_ids(user: User) -> QuerySet[Organisation, dict[str, int]]:
+def get_managed_organisation_ids(user: User) -> QuerySet[Organisation, Mapping[str, object]]:
     """Return a subquery of the IDs of the organisations whose contact or representative the user is today."""
     is_current = active_on_q(start="directory_contacts__start_on", end="directory_contacts__end_on")
     as_contact = Organisation.objects.filter(
@@ -91,7 +92,7 @@ class BoardQuerySet(EntryQuerySet):
         return self.held_by([organisation.pk]) | self.filter(pk__in=shared.values("tumorboard"))
 
 
-class SessionQuerySet(models.QuerySet):
+class SessionQuerySet(BaseQuerySet):
     def with_substitutes(self) -> Self:
         """Load the boards that take over cases, with their announced closures."""
         boards = self.model._meta.get_field("substitute_board").related_model.objects

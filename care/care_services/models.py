@@ -213,7 +213,7 @@ class CareService(Entry):
 
     @property
     def gives_chemotherapy(self) -> bool:
-        return bool(self.chemo_authorised_on) and self.chemo_authorised_on <= today()
+        return self.chemo_authorised_on is not None and self.chemo_authorised_on <= today()
 
     @classmethod
     def get_submission_errors(cls, values: dict[str, Any]) -> dict[str, str]:

@@ -9,9 +9,10 @@ from django.db.models.functions import Coalesce
 
 from care.page_urls import select_public_page
 from cms.core.dated import today
+from cms.core.querysets import BaseQuerySet
 
 
-class EntryQuerySet(models.QuerySet):
+class EntryQuerySet(BaseQuerySet):
     def _facility_closed(self, on: date) -> Q:
         return Q(organisation__closed_on__lte=on)
 

@@ -4,15 +4,14 @@ Wherever a function takes `on`, None means today.
 """
 
 from datetime import date, timedelta
-from typing import Protocol, Self, TypeVar
+from typing import Protocol, Self
 
 from django.db import models
 from django.db.models import Q
 from django.utils import timezone
 
 from cms.core.errors import BusinessRuleError
-
-Row = TypeVar("Row", bound=models.Model, covariant=True)
+from cms.core.querysets import BaseQuerySet
 
 
 def today() -> date:
@@ -46,7 +45,7 @@ def has_ended(row: HasEndDate, on: date | None = None) -> bool:
     return row.end_on is not None and row.end_on <= (on or today())
 
 
-class DatedQuerySet(models.QuerySet[Row]):
+class DatedQuerySet(BaseQuerySet):
     """A queryset for models that have `start_on` and `end_on`."""
 
     def active(self, on: date | None = None) -> Self:

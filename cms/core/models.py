@@ -60,7 +60,8 @@ BaseAuditEntryManager = BaseLogEntryManager.from_queryset(AuditEntryQuerySet)
 
 
 class AuditEntryManager(BaseAuditEntryManager):
-    def get_queryset(self) -> AuditEntryQuerySet:
+    # The stubs do not bind the queryset of a manager that from_queryset() built.
+    def get_queryset(self) -> AuditEntryQuerySet:  # type: ignore[override]
         return AuditEntryQuerySet(self.model, using=self._db)
 
     def log_action(self, instance: models.Model, action: str, **kwargs: Any) -> AuditEntry:

@@ -1,6 +1,6 @@
 """Grouping of the IP addresses that count as one client."""
 
-from ipaddress import IPv6Network, ip_address
+from ipaddress import IPv6Address, IPv6Network, ip_address
 
 #: The IPv6 prefix length of one subscriber, who controls every address in it (RFC 6177).
 IPV6_SUBSCRIBER_PREFIX_LENGTH = 64
@@ -15,6 +15,6 @@ def get_ip_network(address: str, prefix: int = IPV6_SUBSCRIBER_PREFIX_LENGTH) ->
         ip = ip_address(address)
     except ValueError:  # A Unix socket has no IP address.
         return address
-    if ip.version == 6 and ip.ipv4_mapped is None:
+    if isinstance(ip, IPv6Address) and ip.ipv4_mapped is None:
         return str(IPv6Network((int(ip), prefix), strict=False))
     return str(getattr(ip, "ipv4_mapped", ip))

@@ -2,7 +2,7 @@
 
 import hmac
 from collections.abc import Iterator
-from typing import Any, Self
+from typing import TYPE_CHECKING, Any, Self, TypedDict
 
 from django.conf import settings
 from django.core.exceptions import ValidationError
@@ -18,10 +18,14 @@ from association.people.models import Consent, ConsentPurpose, Person, PersonEma
 from association.records.names import normalize_for_search
 from cms.core.cleaners import canonical_email
 from cms.core.dated import today
+from cms.core.querysets import BaseQuerySet
 from cms.mail.rules import to_envelope_address
 from cms.security.keys import get_hash_key, get_key_fingerprint
 from newsletter.audiences.rules import build_condition_tree
 from newsletter.issues.models import Newsletter
+
+if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
 
 EMAIL_LOCKED_MESSAGE = (
     "Les abonnements de ce contact sont liés à son adresse e-mail actuelle. Créez un autre contact pour la "
@@ -41,12 +45,16 @@ def select_owner(address_field: str) -> Subquery:
     return Subquery(owned.exclude(person__source=Person.GENERAL_PUBLIC).order_by().values("person")[:1])
 
 
-class ContactQuerySet(models.QuerySet):
-    def with_owner(self) -> Self:
+class OwnerAnnotation(TypedDict):
+    owner_id: int | None
+
+
+class ContactQuerySet(BaseQuerySet):
+    def with_owner(self) -> ContactQuerySet[WithAnnotations[Contact, OwnerAnnotation]]:
         """Annotate `owner_id`: the person of the address book who is this contact, or None."""
         return self.annotate(owner_id=select_owner("address"))
 
-    def owned_by(self, person: Person) -> Self:
+    def owned_by(self, person: Person) -> ContactQuerySet[WithAnnotations[Contact, OwnerAnnotation]]:
         return (
             self.filter(address__in=person.emails.values("address")).with_owner().filter(owner_id=person.pk)
         )

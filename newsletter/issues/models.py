@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Any, Self
+from typing import Any, Self, cast
 
 from django.contrib.auth.models import AbstractUser
 from django.core.exceptions import ValidationError
@@ -344,7 +344,7 @@ class IssuePage(BasePage):
         """
         if self.number is None and self.newsletter_id:
             taken = IssuePage.objects.filter(newsletter=self.newsletter_id).exclude(number=None)
-            numbers = dict(taken.values_list("pk", "number"))
+            numbers = cast(dict[int, int], dict(taken.values_list("pk", "number")))
             last_number = max([self.newsletter.last_lost_number, *numbers.values()])
             self.number = numbers.get(self.pk) or last_number + 1
 

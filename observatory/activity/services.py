@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.db import transaction
 from django.db.models import Count, Q, Sum
@@ -194,7 +195,7 @@ def _build_bulletin_rows(last: int) -> list[dict]:
     return [_build_bulletin_row(row) for row in rows]
 
 
-def _build_bulletin_row(sums: dict) -> dict:
+def _build_bulletin_row(sums: Mapping[str, Any]) -> dict:
     totals = {name: _get_publishable_total(sums, name) for name in BULLETIN_MEASURES}
     return {
         "fortnight": sums["fortnight"],
@@ -205,7 +206,7 @@ def _build_bulletin_row(sums: dict) -> dict:
     }
 
 
-def _get_publishable_total(row: dict, name: str) -> int | None:
+def _get_publishable_total(row: Mapping[str, Any], name: str) -> int | None:
     """Return the total of a measure, or None if too few boards report it or it counts too few patients."""
     total = row[f"sum_{name}"]
     if not row["boards"] or row[f"with_{name}"] < MIN_COVERAGE * row["boards"]:

@@ -21,7 +21,7 @@ def year_field(name: str = "année", **options: Any) -> models.PositiveSmallInte
     return models.PositiveSmallIntegerField(name, validators=YEAR_VALIDATORS, **options)
 
 
-def amount_field(name: str, **options: Any) -> models.DecimalField:
+def amount_field(name: str, **options: Any) -> models.DecimalField[Any, Any]:
     return models.DecimalField(
         name, max_digits=14, decimal_places=2, validators=[MinValueValidator(0)], **options
     )

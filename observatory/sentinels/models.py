@@ -60,7 +60,7 @@ class Sentinel(DetailPageMixin, Dated):
         return f"{self.person}, pour {self.organisation}"
 
 
-class CycleQuerySet(models.QuerySet):
+class CycleQuerySet(models.QuerySet["Cycle"]):
     def published(self) -> Self:
         return self.exclude(published_on=None)
 

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 LAST_ALERT_LEVEL = 2
 
 
-class AgreementQuerySet(models.QuerySet):
+class AgreementQuerySet(models.QuerySet["Agreement"]):
     def in_force(self) -> Self:
         on = today()
         return self.filter(Q(last_on=None) | Q(last_on__gte=on) | Q(renews_tacitly=True), start_on__lte=on)

@@ -41,7 +41,7 @@ def latest_value_subquery(queryset: models.QuerySet, column: str) -> Subquery:
     return Subquery(queryset.exclude(**{column: None}).order_by(f"-{column}").values(column)[:1])
 
 
-class PublicationScheduleQuerySet(models.QuerySet):
+class PublicationScheduleQuerySet(models.QuerySet["PublicationSchedule"]):
     def with_last(self) -> Self:
         """Annotate `last_at`, the time of the latest publication.
 

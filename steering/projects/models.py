@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import TYPE_CHECKING, ClassVar, Self
+from typing import TYPE_CHECKING, ClassVar, Self, TypedDict, cast
 
 from django.core.exceptions import ValidationError
 from django.db import models
@@ -21,10 +21,13 @@ from cms.core.account_field import account_field
 from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.dated import today
 from cms.core.detail_pages import DetailPageMixin
+from cms.core.querysets import BaseQuerySet
 from observatory.texts import validate_no_patient_data
 from steering.fields import amount_field, long_text_field, optional_foreign_key
 
 if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
     from steering.agreements.models import Agreement
 
 
@@ -37,8 +40,14 @@ class Funding:
     amount: Decimal
 
 
-class ProjectQuerySet(models.QuerySet):
-    def with_progress(self) -> Self:
+class Progress(TypedDict):
+    phase: str | None
+    to_do: int
+    done: int
+
+
+class ProjectQuerySet(BaseQuerySet):
+    def with_progress(self) -> ProjectQuerySet[WithAnnotations[Project, Progress]]:
         """Annotate `phase` (the latest reached), `to_do` (the number of steps) and `done` (those done)."""
         reached = Phase.objects.filter(project=OuterRef("pk"), on__lte=today()).order_by("-on", "-pk")
         return self.annotate(
@@ -139,10 +148,12 @@ class Project(DetailPageMixin, models.Model):
         )
         won = self.calls.filter(granted_amount__gt=0).exclude(agreement__in=paid)
         by_agreement = [
-            Funding(agreement, agreement.organisation or agreement.other_parties, agreement.amount)
+            Funding(
+                agreement, agreement.organisation or agreement.other_parties, cast(Decimal, agreement.amount)
+            )
             for agreement in paid
         ]
-        by_call = [Funding(call, call.funder, call.granted_amount) for call in won]
+        by_call = [Funding(call, call.funder, cast(Decimal, call.granted_amount)) for call in won]
         return by_agreement + by_call
 
 

@@ -9,12 +9,13 @@ from django.db.models.fields.json import KeyTextTransform
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
+from cms.core.querysets import BaseQuerySet
 from cms.site.pages.audiences import Audience
 from training.catalogue.public_courses import SignedProgramme, charter_in_force, charter_of_held_session
 from training.registration.rules.lifecycle import State
 
 
-class CourseQuerySet(models.QuerySet):
+class CourseQuerySet(BaseQuerySet):
     def training(self) -> Self:
         """Exclude the events that are not training."""
         return self.exclude(kind="event")
@@ -70,7 +71,7 @@ class CourseQuerySet(models.QuerySet):
         )
 
 
-class CourseSessionQuerySet(models.QuerySet):
+class CourseSessionQuerySet(BaseQuerySet):
     def online(self, on: date | None = None) -> Self:
         """Filter to the sessions of courses that are public on a date, and annotate signed_title."""
         rows = self.filter(charter_in_force(on, "course__charters__"))

@@ -10,6 +10,7 @@ from django.db import models
 from django.db.models import Exists, OuterRef
 
 from cms.core.dated import DatedQuerySet, today
+from cms.core.querysets import BaseQuerySet
 from training.catalogue.public_courses import charter_in_force
 from training.charter.rules.lifecycle import CharterState
 
@@ -18,7 +19,7 @@ if TYPE_CHECKING:
     from training.charter.models.texts import CharterText
 
 
-class CharterTextQuerySet(models.QuerySet):
+class CharterTextQuerySet(models.QuerySet["CharterText"]):
     def adopted(self, on: date | None = None) -> Self:
         return self.filter(adopted_on__lte=on or today())
 
@@ -27,7 +28,7 @@ class CharterTextQuerySet(models.QuerySet):
         return self.adopted(on).order_by("-adopted_on").first()
 
 
-class FunderQuerySet(models.QuerySet):
+class FunderQuerySet(BaseQuerySet):
     def with_signature(self, text: CharterText | None) -> Self:
         """Annotate `signed`: whether the funder has signed this version of the charter text."""
         signatures = self.model._meta.get_field("signatures").related_model.objects
@@ -44,7 +45,7 @@ class FundingCharterQuerySet(models.QuerySet):
         return self.filter(state__in=CharterState.public_states(), published_at__isnull=False)
 
 
-class ThresholdsQuerySet(models.QuerySet):
+class ThresholdsQuerySet(models.QuerySet["IndependenceThresholds"]):
     def in_force(self, on: date | None = None) -> IndependenceThresholds:
         """Return the board's thresholds on a date, or else an unsaved instance without limits."""
         return self.filter(start_on__lte=on or today()).order_by("-start_on").first() or self.model()

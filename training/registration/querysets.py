@@ -5,19 +5,19 @@ from __future__ import annotations
 from datetime import datetime
 from typing import TYPE_CHECKING, Self
 
-from django.db import models
 from django.db.models import Exists, OuterRef, Q
 from django.utils import timezone
 
 from association.organisations.models import Organisation
 from association.people.models import Person
+from cms.core.querysets import BaseQuerySet
 from training.registration.rules.lifecycle import State
 
 if TYPE_CHECKING:
     from association.people.models import User
 
 
-class RegistrationQuerySet(models.QuerySet):
+class RegistrationQuerySet(BaseQuerySet):
     def holding(self) -> Self:
         """Return the registrations that hold a seat."""
         return self.filter(state__in=State.holding())

@@ -44,7 +44,7 @@ def take_attendance(
     """
     meeting = lock_group_meeting(meeting)
     check_action_allowed(meeting, GroupMeetingAction.ATTENDANCE)
-    rows = {row.pk: row for row in meeting.invitees.all()}
+    rows: dict[int | str, Invitee] = {row.pk: row for row in meeting.invitees.all()}
     _validate_presences(rows, presences, added)
     before = {row.pk: row.presence for row in rows.values()}
     for pk, presence in presences.items():
@@ -73,7 +73,7 @@ def mark_minutes_outdated(meeting: GroupMeeting) -> None:
 
 
 def _validate_presences(
-    rows: Mapping[int, Invitee], presences: Mapping[int, str], added: Iterable[tuple[Person, str]]
+    rows: Mapping[int | str, Invitee], presences: Mapping[int, str], added: Iterable[tuple[Person, str]]
 ) -> None:
     if set(presences) - set(rows):
         raise BusinessRuleError("La liste des invités a changé : rechargez la page.")

@@ -5,13 +5,13 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING, Self
 
-from django.db import models
+from cms.core.querysets import BaseQuerySet
 
 if TYPE_CHECKING:
     from association.people.models import User
 
 
-class ProposalQuerySet(models.QuerySet):
+class ProposalQuerySet(BaseQuerySet):
     def waiting(self) -> Self:
         return self.filter(state=self.model.State.WAITING)
 

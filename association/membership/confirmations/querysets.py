@@ -10,6 +10,7 @@ from django.db.models import Case, Count, F, Max, OuterRef, Q, Subquery, Value, 
 
 from association.membership.confirmations.rules import ConfirmationProgress
 from cms.core.dated import today
+from cms.core.querysets import BaseQuerySet
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -38,7 +39,7 @@ class CampaignQuerySet(models.QuerySet):
         )
 
 
-class ConfirmationQuerySet(models.QuerySet):
+class ConfirmationQuerySet(BaseQuerySet):
     def with_progress(self) -> Self:
         """Annotate `progress`, a ConfirmationProgress value."""
         cases = [

@@ -1,19 +1,30 @@
 """The queryset of dues. In every method, `on` is the reference date and defaults to today."""
 
 from datetime import date
-from typing import Self
+from decimal import Decimal
+from typing import TYPE_CHECKING, Self
 
-from django.db import models
 from django.db.models import Case, F, Q, Value, When
 from django.db.models.functions import Coalesce
 
 from association.finance.models import Invoice
-from association.finance.querysets import build_balance, round_sum
+from association.finance.querysets import Balance, build_balance, round_sum
 from association.membership.dues.rules import DueState
+from cms.core.querysets import BaseQuerySet
+
+if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
+    from association.membership.dues.models import Due
 
 
-class DueQuerySet(models.QuerySet):
-    def with_balance(self, on: date | None = None) -> Self:
+class DueBalance(Balance):
+    called_on: date | None
+    due_on: date | None
+
+
+class DueQuerySet(BaseQuerySet):
+    def with_balance(self, on: date | None = None) -> DueQuerySet[WithAnnotations[Due, DueBalance]]:
         """Annotate the sums and dates of each due's invoice, and its `state`, a DueState value."""
         balance = build_balance(Invoice, on, "invoice__")
         balance |= {
@@ -27,7 +38,9 @@ class DueQuerySet(models.QuerySet):
         }
         return self.annotate(called_on=F("invoice__issued_on"), due_on=F("invoice__due_on"), **balance)
 
-    def in_state(self, *states: DueState, on: date | None = None) -> Self:
+    def in_state(
+        self, *states: DueState, on: date | None = None
+    ) -> DueQuerySet[WithAnnotations[Due, DueBalance]]:
         return self.with_balance(on).filter(state__in=states)
 
     def to_call(self) -> Self:
@@ -40,7 +53,7 @@ class DueQuerySet(models.QuerySet):
         )
         return self.filter(is_owed, invoice=None, amount__gt=F("reduction"))
 
-    def owed(self, on: date | None = None) -> Self:
+    def owed(self, on: date | None = None) -> DueQuerySet[WithAnnotations[Due, DueBalance]]:
         """Return the dues that, on that date, were called and had a balance to pay, late or not."""
         called = self.filter(invoice__issued_on__lte=on or date.max)
-        return called.with_balance(on).filter(outstanding_sum__gt=0)
+        return called.with_balance(on).filter(outstanding_sum__gt=Decimal(0))

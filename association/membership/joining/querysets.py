@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Self
 from django.db import models
 
 from association.membership.joining.rules.applications import ApplicationState
+from cms.core.querysets import BaseQuerySet
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -18,7 +19,7 @@ class ApplicationQuerySet(models.QuerySet):
         return self.filter(state=ApplicationState.RECEIVED)
 
 
-class OnlineSignatureQuerySet(models.QuerySet):
+class OnlineSignatureQuerySet(BaseQuerySet):
     def visible_to(self, user: User, on: date | None = None) -> Self:
         """Return the signatures of the organisations that the user represents on a date (default: today)."""
         signature = self.model._meta.get_field("signature").related_model

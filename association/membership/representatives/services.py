@@ -136,11 +136,12 @@ def get_unexpired_terms(organisations: Collection[int | None]) -> defaultdict[in
     `was_member` (the organisation has ever been admitted, whether or not it signed the texts).
     """
     rows = Representative.objects.filter(ends_after_q(today()), organisation__in=organisations)
-    rows = rows.annotate(is_authorised=Exists(Representative.objects.authorised().filter(pk=OuterRef("pk"))))
+    authorised = Representative.objects.authorised().filter(pk=OuterRef("pk"))
     admitted = Membership.objects.filter(
         organisation=OuterRef("organisation"), events__kind=EventKind.ADMISSION
     )
-    rows = rows.annotate(was_member=Exists(admitted))
+    # The model only declares the types of these two, which the stubs take for attributes.
+    rows = rows.annotate(is_authorised=Exists(authorised), was_member=Exists(admitted))  # type: ignore[no-redef]
     by_organisation = defaultdict(list)
     for row in rows.select_related("person", "organisation").prefetch_related("person__emails"):
         by_organisation[row.organisation_id].append(row)

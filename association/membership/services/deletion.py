@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 #: The rows that are deleted with a membership: its history and its signing links.
 OWNED_MODELS = (CollegePeriod, MembershipEvent, SigningLink)
 
-_usage_checks = []
+_usage_checks: list[Callable[[Membership], str]] = []
 
 
 def register_usage_check(trace: Callable[[Membership], str]) -> Callable[[Membership], str]:

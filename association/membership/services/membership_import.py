@@ -10,8 +10,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
-from datetime import date
-from typing import TYPE_CHECKING
+from datetime import date, datetime
+from typing import TYPE_CHECKING, cast
 
 from django.core.exceptions import ObjectDoesNotExist
 from django.utils.dateparse import parse_datetime
@@ -139,7 +139,7 @@ def write_memberships(plans: Sequence[MembershipPlan], *, user: User | None) -> 
 def _get_or_create_memberships(plans: Sequence[MembershipPlan]) -> list[Membership]:
     """Return the membership of each plan: the existing one, locked, or a new one."""
     organisations = Organisation.objects.in_bulk([plan.organisation for plan in plans])
-    existing = {
+    existing: dict[int | None, Membership] = {
         m.pk: m
         for m in Membership.objects.select_for_update(of=("self",))
         .filter(pk__in=[plan.membership for plan in plans if plan.membership])
@@ -347,7 +347,7 @@ def remove_additions(written: Sequence[MembershipToUndo]) -> list[UndoneMembersh
             with suppress(BusinessRuleError, ObjectDoesNotExist):
                 term = Representative(pk=key, **deserialize_values(Representative, values))
                 representatives.restore(row=term)
-        membership.updated_at = parse_datetime(snapshot["updated_at"])
+        membership.updated_at = cast(datetime, parse_datetime(snapshot["updated_at"]))
         restored.append(membership)
     compute_statuses(restored)
     CollegePeriod.objects.filter(pk__in=[int(pk) for pk in reopened]).update(end_on=None)

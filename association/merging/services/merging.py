@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.contrib.contenttypes.models import ContentType
 from django.db import IntegrityError, transaction
@@ -147,7 +147,7 @@ def get_max_pk(relation: MergeRelation) -> int:
 
 
 def _log_merge(
-    merge_row: Merge, survivor: Model, absorbed: Model, changes: dict[str, object], user: AbstractUser | None
+    merge_row: Merge, survivor: Model, absorbed: Model, changes: dict[str, Any], user: AbstractUser | None
 ) -> None:
     """Add an audit log entry to each record. The surviving record's history shows both entries."""
     logged_changes = {}

@@ -21,7 +21,7 @@ class Affiliation(Dated):
         SELF_EMPLOYED = "L", "Libéral"
         VOLUNTEER = "B", "Bénévole"
 
-    person: models.ForeignKey[Person, Person] = ParentalKey(  # type: ignore[assignment]
+    person: models.ForeignKey[Person, Person] = ParentalKey(
         Person, on_delete=models.CASCADE, related_name="affiliations", verbose_name="personne"
     )
     organisation = models.ForeignKey(

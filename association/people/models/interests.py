@@ -19,7 +19,7 @@ def hash_declarant_email(address: str | None) -> str:
     return make_stable_hash("people.declaration", address.lower()) if address else ""
 
 
-class DeclarationQuerySet(models.QuerySet):
+class DeclarationQuerySet(models.QuerySet["InterestDeclaration"]):
     def readable_by_declarant(self, addresses: Iterable[str | None], account: int | None = None) -> Self:
         """Filter the declarations that somebody may read as their own.
 

@@ -274,7 +274,7 @@ class PersonEmail(models.Model):
     FROM_APPLICATION = "Candidature en ligne"
     THIRD_PARTY_SOURCES = (FROM_TRAINING, FROM_APPLICATION)
 
-    person: models.ForeignKey[Person, Person] = ParentalKey(  # type: ignore[assignment]
+    person: models.ForeignKey[Person, Person] = ParentalKey(
         Person, on_delete=models.CASCADE, related_name="emails", verbose_name="personne"
     )
     address = models.EmailField("adresse e-mail")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import cast
 
 from allauth.account.models import EmailAddress
 from django.core.exceptions import ValidationError
@@ -158,8 +159,9 @@ def notify_new_addresses(email_ids: Iterable[int] | QuerySet) -> None:
     )
     for email in new_emails.exclude(Exists(sign_in_addresses)).select_related("person__user"):
         person = email.person
+        user = cast(User, person.user)
         send_account_notice(
-            person, email.address, "association/people/emails/account_linked.html", account=person.user.email
+            person, email.address, "association/people/emails/account_linked.html", account=user.email
         )
 
 

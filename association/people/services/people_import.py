@@ -10,6 +10,7 @@ from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from datetime import date
+from typing import Any
 
 from association.people.models import Affiliation, Person, PersonEmail
 from association.people.services.emails import notify_former_address, notify_new_addresses
@@ -103,7 +104,7 @@ def _save_people(plans: Sequence[PersonPlan], known: dict[str, Person]) -> list[
                 completed[person.pk] = person
             results.append((person, {}))
         else:
-            before = {"updated_at": timestamps[person.pk], "fields": {}, "lists": plan.lists}
+            before: dict[str, Any] = {"updated_at": timestamps[person.pk], "fields": {}, "lists": plan.lists}
             for name, (old, new) in plan.fields.items():
                 before["fields"][name] = old
                 setattr(person, name, new)

@@ -21,7 +21,8 @@ def get_staff_emails(*, reading: Model | None = None, **filters: object) -> list
     accounts = User.objects.filter(is_active=True).exclude(email="").values_list("email", flat=True)
     return list(
         accounts.filter(groups__isnull=False, **filters).distinct()
-        or accounts.filter(is_superuser=True, pk__in=[filters.get("pk")])
+        # The stubs refuse None as a primary key, which matches no row.
+        or accounts.filter(is_superuser=True, pk__in=[filters.get("pk")])  # type: ignore[misc]
         or accounts.filter(groups__name=Role.NETWORK_ADMINISTRATOR.label)
         or accounts.filter(is_superuser=True)
     )

@@ -80,8 +80,8 @@ def erase_person(
     subject = build_subject(person=person, user=user)
     if subject.user_id:
         check_not_staff(User.objects.select_for_update(of=("self",)).get(pk=subject.user_id))
-    # This waits for any edit in progress.
-    Person.objects.select_for_update().filter(pk=subject.person_id).first()
+    # This waits for any edit in progress. The stubs refuse None as a primary key, which matches no row.
+    Person.objects.select_for_update().filter(pk=subject.person_id).first()  # type: ignore[misc]
     if get_unsent_warnings(subject).exists():
         raise BusinessRuleError(
             "Un e-mail d’avertissement concernant cette fiche est en cours d’envoi : réessayez dans une "

@@ -28,10 +28,11 @@ def add_former_identifiers(subject: Subject) -> Subject:
 
     Call it before the erasure, which clears the history that they are read from.
     """
-    people = Person.objects.filter(pk__in=[subject.person_id])
+    # The stubs refuse None as a primary key, which matches no row.
+    people = Person.objects.filter(pk__in=[subject.person_id])  # type: ignore[misc]
     current_names = list(people.values_list("first_name", "last_name"))
     accounts = [subject.user_id, *get_former_account_ids(subject.person_id)]
-    account_names = User.objects.filter(pk__in=accounts).values_list("first_name", "last_name")
+    account_names = User.objects.filter(pk__in=accounts).values_list("first_name", "last_name")  # type: ignore[misc]
     merged_names = [
         (values["first_name"], values["last_name"])
         for surviving_id, values in iter_absorbed_records(Person)

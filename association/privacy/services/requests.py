@@ -51,7 +51,8 @@ def receive_request(*, person: Person, received_on: date, by: User) -> ErasureRe
         BusinessRuleError: The date is in the future, or the person already has a pending request.
     """
     # This is the same lock as in request_erasure().
-    list(User.objects.select_for_update(of=("self",)).filter(pk__in=[person.user_id]))
+    # The stubs refuse None as a primary key, which matches no row.
+    list(User.objects.select_for_update(of=("self",)).filter(pk__in=[person.user_id]))  # type: ignore[misc]
     person = Person.objects.locked(person)
     check_not_future(received_on, "La date de réception")
     if ErasureRequest.objects.filter(person=person, state=ErasureRequest.State.WAITING).exists():

@@ -19,7 +19,7 @@ class ExistingSession:
         is_manual: Whether somebody moved, cancelled or added it.
     """
 
-    key: object
+    key: int
     planned_on: date | None
     day: date
     is_manual: bool
@@ -28,7 +28,7 @@ class ExistingSession:
 @dataclass(frozen=True)
 class SessionChanges:
     missing_days: list[date]
-    obsolete_keys: list[object]
+    obsolete_keys: list[int]
 
 
 def reconcile_sessions(sessions: Sequence[ExistingSession], days: Iterable[date]) -> SessionChanges:

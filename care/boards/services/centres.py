@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q
@@ -15,6 +15,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
+    from association.organisations.models import Organisation
     from association.people.models import User
 
 
@@ -31,7 +32,8 @@ def update_board_centres(user: User | None = None) -> None:
         .filter(Q(Exists(ended_attachments)) | lacks_centre)
         .select_related("organisation__type")
     ):
-        propose(entry=board, values={"centre": get_centre_id(board.organisation)}, checked=True, user=user)
+        centre_id = get_centre_id(cast("Organisation", board.organisation))
+        propose(entry=board, values={"centre": centre_id}, checked=True, user=user)
         # The end of the attachment, which may be long past, already dates this change.
         board.changes.filter(former_centre=board.centre_id, proposed_on=today()).update(former_centre=None)
 

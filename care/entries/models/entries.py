@@ -24,7 +24,9 @@ from cms.core.fields import CleanedField
 from cms.core.french import french_date
 
 
-def optional_date_field(verbose_name: str, **options: Any) -> models.DateField:
+def optional_date_field(
+    verbose_name: str, **options: Any
+) -> models.DateField[str | date | None, date | None]:
     return models.DateField(
         verbose_name, null=True, blank=True, validators=[validate_plausible_date], **options
     )

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 from datetime import date
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from django.db import transaction
 from django.utils.crypto import get_random_string
@@ -66,7 +66,7 @@ def get_requested_values(entry: Entry) -> dict[str, object]:
 
 @transaction.atomic
 def create_entry(
-    *, model: type[Entry], values: dict[str, object], checked: bool, user: User | None = None
+    *, model: type[Entry], values: dict[str, Any], checked: bool, user: User | None = None
 ) -> Entry:
     """Create a draft entry and, if it is complete, request its opening.
 

@@ -25,10 +25,10 @@ class Redaction:
 
 
 #: The columns to overwrite, by table name.
-redactions = {}
+redactions: dict[str, Redaction] = {}
 
 #: The (storage alias, top-level folder) pairs whose files are excluded.
-excluded_folders = set()
+excluded_folders: set[tuple[str, str]] = set()
 
 
 def exclude_table(table: str) -> None:

@@ -32,7 +32,7 @@ OTHER_DATABASE_MESSAGE = (
     f"« {MANAGE_COMMAND} orphan_files »."
 )
 
-_protected_file_providers = []
+_protected_file_providers: list[Callable[[], Iterable[str]]] = []
 
 
 def register_protected_files(get_names: Callable[[], Iterable[str]]) -> None:

@@ -4,7 +4,7 @@ Other apps declare them with `register_update`. They run in the transaction of t
 """
 
 #: The UPDATE statements, in the order in which the apps registered them.
-post_restore_statements = []
+post_restore_statements: list[str] = []
 
 
 def register_update(table: str, *, where: str, **columns: str) -> None:

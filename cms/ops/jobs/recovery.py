@@ -10,18 +10,13 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.tasks import TaskResultStatus
+from django.tasks import Task, TaskResultStatus
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
 from cms.ops.jobs.models import Worker
-
-if TYPE_CHECKING:
-    from django_tasks.base import Task
-
 
 logger = logging.getLogger(__name__)
 
@@ -43,8 +38,8 @@ class RecoveryOutcome:
     message: str
 
 
-_resumable = set()
-_recovery_callbacks = {}
+_resumable: set[str] = set()
+_recovery_callbacks: dict[str, Callable] = {}
 
 
 def resumable(task: Task) -> Task:

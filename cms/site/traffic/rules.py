@@ -70,7 +70,7 @@ def truncate_ip_address(address: str) -> str:
         ip = ipaddress.ip_address(address)
     except ValueError:
         return ""
-    if ip.version == 6 and ip.ipv4_mapped:
+    if isinstance(ip, ipaddress.IPv6Address) and ip.ipv4_mapped:
         ip = ip.ipv4_mapped
     return str(ipaddress.ip_network((ip, 24 if ip.version == 4 else 48), strict=False).network_address)
 

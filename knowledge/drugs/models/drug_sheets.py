@@ -72,7 +72,9 @@ class DrugSheetQuerySet(PageQuerySet):
         """Select the sheets that anyone may read, with their drug and their PDF."""
         return filter_public_pages(self).filter(drug__isnull=False).with_file()
 
-    def get_by_slug_with_counterpart(self, slug: str) -> DrugSheetPage | None:
+    def get_by_slug_with_counterpart(
+        self: DrugSheetQuerySet[DrugSheetPage], slug: str
+    ) -> DrugSheetPage | None:
         """Return the sheet with this slug, and load its `other` sheet in the same query."""
         same_slug = self.filter(slug=slug)
         public_sheet = filter_public_pages(DrugSheetPage.objects.filter(pk=models.OuterRef("pk")))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from django.db.models import QuerySet
+from django.db.models import Model, QuerySet
 
 from association.groups.models import GroupRole
 from association.membership.representatives.models import Representative
@@ -59,7 +59,9 @@ def dispatch_recipients(audience: str) -> dict[str, Recipient]:
             {email: recipient.record for email, recipient in practitioners.items() if recipient.record}
         )
         return {email: recipient for email, recipient in practitioners.items() if email not in opted_out}
-    organisation_ids = Partnership.objects.active().values_list("organisation", flat=True)
+    organisation_ids: QuerySet[Model, int] = Partnership.objects.active().values_list(
+        "organisation", flat=True
+    )
     if audience == Audience.CENTRES:
         centres = Organisation.objects.filter(
             type__code__in=(CENTRE_TYPE_CODE, "reseau-territorial"), closed_on=None

@@ -219,7 +219,7 @@ def get_newsletter_preferences(newsletter: Newsletter) -> NewsletterPreferences:
     ):
         if contact and not is_subscribed:
             contact_addresses[contact] = address
-        key = (owner_ids[contact], None) if contact in owner_ids else (person, contact)
+        key: SubscriberKey = (owner_ids[contact], None) if contact in owner_ids else (person, contact)
         choices = general if newsletter_id is None else latest
         choices[key] = (at, is_subscribed)
     if not newsletter.is_for_crises:

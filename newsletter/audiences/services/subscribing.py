@@ -49,6 +49,7 @@ def confirm_subscription(*, newsletter: Newsletter, address: str) -> Subscriptio
     """
     trusted_emails = PersonEmail.objects.trusted().filter(address=address)
     owners = list(Person.objects.filter(emails__in=trusted_emails)[:2])
+    subscriber: Person | Contact
     if len(owners) == 1:
         subscriber = owners[0]
     else:

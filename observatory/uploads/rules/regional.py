@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from enum import StrEnum
-from typing import Self
+from typing import Any, Self
 
 #: Two files may date the same meeting this far apart.
 MAX_MOVE = timedelta(days=7)
@@ -73,7 +73,7 @@ class Difference:
 
     @classmethod
     def load(cls, item: dict) -> Self:
-        days = {name: date.fromisoformat(item[name]) for name in ("first_on", "last_on")}
+        days: dict[str, Any] = {name: date.fromisoformat(item[name]) for name in ("first_on", "last_on")}
         return cls(**(item | days))
 
 

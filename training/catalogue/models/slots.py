@@ -19,7 +19,7 @@ from training.catalogue.models.venues import Venue
 class SessionSlot(Venue, ClusterableModel):
     """A half-day of a session. If its modality is blank, it takes place at the session's venue."""
 
-    session: models.ForeignKey[CourseSession, CourseSession] = ParentalKey(  # type: ignore[assignment]
+    session: models.ForeignKey[CourseSession, CourseSession] = ParentalKey(
         CourseSession, on_delete=models.CASCADE, related_name="slots"
     )
     day = models.DateField("jour", validators=[validate_plausible_date])

@@ -1,5 +1,6 @@
 """Dated, sourced limits: the independence thresholds set by the board, and the figures set by law."""
 
+from decimal import Decimal
 from typing import Any
 
 from django.core.validators import MaxValueValidator, MinValueValidator
@@ -12,7 +13,9 @@ from training.charter.querysets import LegalFigureQuerySet, ThresholdsQuerySet
 from training.charter.rules.independence import ShareLimit
 
 
-def percentage_field(name: str, **options: Any) -> models.DecimalField:
+def percentage_field(
+    name: str, **options: Any
+) -> models.DecimalField[str | float | Decimal | None, Decimal | None]:
     """Build an optional model field for a percentage, from 0 to 100, to one decimal place."""
     return models.DecimalField(
         name,

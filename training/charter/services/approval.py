@@ -6,6 +6,7 @@ import hashlib
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, timedelta
+from typing import cast
 
 from dateutil.relativedelta import relativedelta
 from django.core.files.base import ContentFile
@@ -116,7 +117,7 @@ ExcludedPerson = tuple[Person | User, list[str], str]
 
 def _get_excluded_people(charter: FundingCharter, user: User | None) -> list[ExcludedPerson]:
     preparer_ids = get_preparer_ids(charter) | {user.pk if user else None}
-    preparers = User.objects.filter(pk__in=preparer_ids - {None})
+    preparers = User.objects.filter(pk__in=cast(set[int], preparer_ids - {None}))
     speakers = Person.objects.filter(programme_interests__charter=charter).prefetch_related("emails")
     excluded: list[ExcludedPerson] = [
         (account, [account.email], "a préparé ce dossier") for account in preparers

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import cast
+
 from association.people.models import User
 from cms.core.models import AuditEntry
 from cms.mail.services import queue_email
@@ -28,7 +30,7 @@ def get_preparer_ids(charter: FundingCharter) -> set[int | None]:
 def notify_preparers(charter: FundingCharter, template: str, **context: object) -> None:
     """E-mail those who prepared the charter or, if none of them may edit it, those whose role is to."""
     users = User.objects.filter(is_active=True).order_by("last_name", "pk")
-    preparers = users.filter(pk__in=get_preparer_ids(charter) - {None})
+    preparers = users.filter(pk__in=cast(set[int], get_preparer_ids(charter) - {None}))
     editing_preparers = [user for user in preparers if user.has_perm("charter.change_fundingcharter")]
     editors = users.filter(groups__permissions__codename="change_fundingcharter").distinct()
     for user in editing_preparers or editors:

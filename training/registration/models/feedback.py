@@ -18,7 +18,7 @@ class QuestionnaireStage(models.TextChoices):
     COLD = "cold", "Trois mois après"
 
 
-def rating_field(label: str) -> models.PositiveSmallIntegerField:
+def rating_field(label: str) -> models.PositiveSmallIntegerField[float | str | None, int | None]:
     """Build an optional model field for a rating from 1 to 5."""
     return models.PositiveSmallIntegerField(
         label, null=True, blank=True, validators=[MinValueValidator(1), MaxValueValidator(5)]

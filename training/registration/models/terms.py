@@ -131,7 +131,7 @@ class Question(ClusterableModel, Orderable):
 class Option(Orderable):
     """A possible answer to a question, such as a workshop or a meal. Its places are counted per session."""
 
-    question: models.ForeignKey[Question, Question] = ParentalKey(  # type: ignore[assignment]
+    question: models.ForeignKey[Question, Question] = ParentalKey(
         Question, on_delete=models.CASCADE, related_name="options"
     )
     label = models.CharField("intitulé", max_length=160)

@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from decimal import Decimal
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from django.db import transaction
 from django.db.models import Q
@@ -246,7 +246,7 @@ def remove_withdrawn_options(*, course: Course, user: User | None = None) -> int
 
 def _notify_orderers(lost: Mapping[Registration, Collection[Option]]) -> None:
     """Tell the author of each order, in one e-mail, which options its people have lost."""
-    order_ids = {registration.order_id for registration in lost} - {None}
+    order_ids = cast(set[int], {registration.order_id for registration in lost} - {None})
     for order in SignUpRequest.objects.filter(pk__in=order_ids).exclude(email=""):
         lines = [registration for registration in lost if registration.order_id == order.pk]
         labels = sorted({f"« {option} »" for line in lines for option in lost[line]})

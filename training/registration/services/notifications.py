@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from decimal import Decimal
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.db.models import Q
@@ -318,7 +318,7 @@ def send_session_reminders(now: datetime | None = None) -> int:
         days_before = sorted(get_sign_up_terms(session.course).reminder_days, reverse=True)
         due = get_due_reminder(
             {days: timedelta(days=-days) for days in days_before},
-            session.starts_at,
+            cast(datetime, session.starts_at),
             now,
             last_sent=max(filter(None, (registration.changed_at, registration.reminded_at))),
             max_delay=timedelta(days=1),

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 
 #: The transition that confirms an existing registration, by its current state.
-CONFIRMING_TRANSITIONS = {
+CONFIRMING_TRANSITIONS: dict[str, RegistrationTransition] = {
     State.WAITING: RegistrationTransition.PLACE,
     State.PENDING: RegistrationTransition.APPROVE,
 }

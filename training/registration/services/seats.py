@@ -55,6 +55,10 @@ def get_active_registration_rows(session: CourseSession) -> list[RegistrationRow
     return [RegistrationRow(*row) for row in rows]
 
 
+def _get_held_seats(session: CourseSession) -> list[int]:
+    return cast(list[int], list(session.registrations.exclude(seat=None).values_list("seat", flat=True)))
+
+
 def get_next_seat(session: CourseSession, seats: Collection[int] | None = None) -> int | None:
     """Return the next seat number of a locked session, or None if it is full.
 
@@ -62,7 +66,7 @@ def get_next_seat(session: CourseSession, seats: Collection[int] | None = None) 
         seats: The seat numbers held, if the caller has already loaded them.
     """
     if seats is None:
-        seats = list(session.registrations.exclude(seat=None).values_list("seat", flat=True))
+        seats = _get_held_seats(session)
     return compute_next_seat(session.capacity, session.external_seats_taken, seats)
 
 
@@ -71,7 +75,7 @@ def add_seat(session: CourseSession, user: User | None = None) -> int:
     session.capacity = cast(int, session.capacity) + 1  # A session without a limit is never full.
     session.save(update_fields=["capacity", "updated_at"])
     audit.record(session, "registration.add_place", user=user, data={"capacity": session.capacity})
-    return get_first_free_seat(session.registrations.exclude(seat=None).values_list("seat", flat=True))
+    return get_first_free_seat(_get_held_seats(session))
 
 
 def allocate_late_seat(session: CourseSession, user: User | None = None) -> int:

@@ -86,7 +86,8 @@ def is_member(organisation: Organisation | None) -> bool:
     """Return whether an employer, or the organisation that it belongs to, is a member of the network."""
     if organisation is None:
         return False
-    return Organisation.objects.members().filter(pk__in=[organisation.pk, organisation.parent_id]).exists()
+    # The stubs refuse None as a primary key, which matches no row.
+    return Organisation.objects.members().filter(pk__in=[organisation.pk, organisation.parent_id]).exists()  # type: ignore[misc]
 
 
 def get_usual_capacity(session: CourseSession) -> int | None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from django.db import transaction
 
@@ -88,7 +88,10 @@ def create_offices(*, body: Body, start_on: date, user: User | None = None) -> l
 def get_term_conversions(body: Body) -> dict[Mandate, TermEnd]:
     """Return the mandates that `convert_terms()` would change, each with its new end."""
     rows = Mandate.objects.convertible().filter(seat__body=body).select_related("person", "seat__body")
-    return {row: TermEnd(None, max(row.last_day.year, today().year), body.is_executive) for row in rows}
+    return {
+        row: TermEnd(None, max(cast(date, row.last_day).year, today().year), body.is_executive)
+        for row in rows
+    }
 
 
 @transaction.atomic

@@ -128,6 +128,6 @@ def _check_in_those_who_stayed(meeting: Meeting, assembly: Meeting, user: User |
     stayed = Presence.objects.filter(participant__meeting=assembly, left_at=assembly.closed_at)
     is_remote_by_person = dict(stayed.exclude(person=None).values_list("person", "remote"))
     for participant in meeting.participants.filter(person__in=is_remote_by_person):
-        is_remote = is_remote_by_person[participant.person_id]
+        is_remote = is_remote_by_person[cast(int, participant.person_id)]
         if meeting.rule_set.remote_attendance or not is_remote:
             record_arrival(participant=participant, remote=is_remote, user=user)

@@ -219,12 +219,13 @@ def close_without_quorum(*, meeting: Meeting, user: User | None = None) -> Meeti
             f"Le quorum est atteint ({quorate[0].label.lower()}) : {quorate[0].explanation}."
         )
     voted = Resolution.objects.decided().filter(item__meeting=meeting)
-    other_items = meeting.items.deciding().exclude(pk=meeting.current_item_id)
+    # The stubs refuse None as a primary key, which matches no row.
+    other_items = meeting.items.deciding().exclude(pk=meeting.current_item_id)  # type: ignore[misc]
     decided = voted.exists() or meeting.quorum_records.filter(item__in=other_items, reached=True).exists()
     if decided:
         _check_patients_slot_has_notes(meeting)
     record_quorum_locked(meeting, user=user)
-    if current := meeting.items.awaiting_decision().filter(pk=meeting.current_item_id).first():
+    if current := meeting.items.awaiting_decision().filter(pk=meeting.current_item_id).first():  # type: ignore[misc]
         record_quorum_locked(meeting, item=current, user=user)
     return _close(meeting, "governance.non_quorum", user, timezone.now(), without_quorum=not decided)
 

@@ -109,7 +109,7 @@ def get_holders_and_deputies(
     }
     representatives = Representative.objects.authorised(on).filter(organisation__in=index_by_organisation)
     mandates = Mandate.objects.active(on).filter(seat__in=index_by_seat)
-    rows = [
+    rows: list[tuple[int, Representative | Mandate]] = [
         (index_by_organisation[row.organisation_id], row) for row in representatives.select_related("person")
     ]
     rows += [(index_by_seat[row.seat_id], row) for row in mandates.select_related("person")]
@@ -148,7 +148,9 @@ def _build_assembly_participants(meeting: Meeting) -> list[Participant]:
     )
     college_weights = get_weights_by_college(meeting.rule_set)
     votes = get_voting_rights(organisations, on=on)
-    weights_by_type = {row.type_id: row.vote_weight for row in meeting.rule_set.type_weights.all()}
+    weights_by_type: dict[int | None, int] = {
+        row.type_id: row.vote_weight for row in meeting.rule_set.type_weights.all()
+    }
     no_vote_reasons = {
         pk: "" if verdict.may_vote else verdict.explanation[:300] for pk, verdict in votes.items()
     }
@@ -159,7 +161,7 @@ def _build_assembly_participants(meeting: Meeting) -> list[Participant]:
             college_id=membership.college_id,
             person_id=holders.get(membership.organisation_id),
             vote_weight=get_vote_weight(
-                college_weights.get(membership.college_id, 0),
+                college_weights.get(membership.college_id, 0),  # type: ignore[arg-type]  # None finds no key.
                 weights_by_type.get(membership.organisation.type_id),
             ),
             no_vote_reason=no_vote_reasons[membership.organisation_id],
@@ -197,7 +199,7 @@ def _keep_one_seat_per_person(meeting: Meeting, participants: list[Participant])
     answer and proxies remain; then one they hold, one that has a deputy, and one that has an office.
     """
     recorded = meeting.participants.filter(no_vote_reason="").values_list("seat", "person", "pk")
-    convened = {(seat, person): pk for seat, person, pk in recorded}
+    convened: dict[tuple[int | None, int | None], int] = {(seat, person): pk for seat, person, pk in recorded}
 
     def rank(participant: Participant) -> tuple[int, float, bool, int, bool]:
         seat = cast(Seat, participant.seat)
@@ -245,8 +247,9 @@ def check_single_seat(participant: Participant, person: Person | None) -> None:
         or participants.voting().filter(person=person, seat__in=held).first()
     )
     if counted and counted.pk != participant.pk:
+        seat = cast(Seat, counted.seat)
         raise BusinessRuleError(
-            f"{person} compte déjà pour le siège « {counted.seat.label} ». Une personne ne compte "
+            f"{person} compte déjà pour le siège « {seat.label} ». Une personne ne compte "
             "qu’une fois dans le quorum et les votes, en plus des pouvoirs qu’elle reçoit."
         )
 

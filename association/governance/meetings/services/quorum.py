@@ -119,7 +119,8 @@ def _get_written_voter_ids(meeting: Meeting, text: Resolution | None) -> set[int
     if meeting.current_item and meeting.current_item.kind in ItemKind.deciding():
         texts = meeting.current_item.resolutions.exclude(state=Resolution.State.WITHDRAWN)
         texts = texts.order_by(F("decided_at").desc(nulls_first=True), "order", "pk")
-        votes = votes.filter(resolution=text or texts.values("pk")[:1])
+        # The stubs accept a subquery, but not in a union.
+        votes = votes.filter(resolution=text or texts.values("pk")[:1])  # type: ignore[misc]
     return set(votes.values_list("participant", flat=True))
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import asdict
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.db.models import Count, Q
@@ -307,7 +307,7 @@ def _close_ballot(
     if are_figures_withheld(ballot.result_sheet):
         ballot.result_sheet["needed"] = None  # The majority required would reveal the number of votes cast.
         ballot.result_sheet.pop("majorities", None)
-    ballot.outcome = ballot.result_sheet["outcome"]
+    ballot.outcome = cast(str, ballot.result_sheet["outcome"])
     ballot.unconfirmed_count = []
     ballot.phone_count = _get_phone_count_to_keep(ballot.result_sheet, phone_tallies)
     ballot.save(

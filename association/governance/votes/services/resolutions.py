@@ -19,7 +19,16 @@ from association.governance.meetings.services.meeting_state import (
     log_meeting_action,
 )
 from association.governance.meetings.services.opening_and_closing import save_item_notes
-from association.governance.models import AgendaItem, Ballot, Candidate, ItemKind, Meeting, Resolution, Seat
+from association.governance.models import (
+    AgendaItem,
+    Ballot,
+    Candidate,
+    ItemKind,
+    Mandate,
+    Meeting,
+    Resolution,
+    Seat,
+)
 from association.governance.votes.posts import (
     ElectorateChoice,
     are_offices,
@@ -340,7 +349,10 @@ def add_candidate(
 
 def _find_organisation(person: Person, seat: Seat, day: date) -> Organisation | None:
     """Return the member of a seat's college that a person sits for or represents, if there is only one."""
-    rows = [*person.mandates.active(day), *Representative.objects.active(day).filter(person=person)]
+    rows: list[Mandate | Representative] = [
+        *person.mandates.active(day),
+        *Representative.objects.active(day).filter(person=person),
+    ]
     eligible = {
         row.organisation
         for row in rows

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from association.membership.dues import rules
 from association.membership.models import Due, DuesSettings
@@ -39,6 +39,7 @@ def get_voting_rights(
     # Nobody loses a vote over dues that staff cannot see.
     if is_available(Due):
         for pk, year, outstanding, due_on, is_assumed in rows:
+            due_on = cast(date, due_on)  # A due that is owed has an invoice.
             # Nobody loses a vote over a deadline that they were never given, while the year runs.
             deadline = max(due_on, date(year, 12, 31)) if is_assumed else due_on
             unpaid[pk].append(rules.UnpaidDue(year, round_to_cents(outstanding), deadline))

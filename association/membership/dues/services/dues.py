@@ -143,15 +143,15 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
     }
     prepared_ids = set(Due.objects.filter(year=year).values_list("membership", flat=True))
     frozen_ids = prepared_ids - updatable_dues.keys()
-    by_price = defaultdict(list)
-    without_college = []
+    by_price: dict[tuple[int, Decimal | None], list[Membership]] = defaultdict(list)
+    without_college: list[Membership] = []
     changed = []
     brackets = {}
-    without_number = {}
+    without_number: dict[Membership, str] = {}
     for membership in members.order_by("organisation__search_text", "pk"):
         if membership.pk in frozen_ids:
             continue
-        rate = rates.get(membership.college_id)
+        rate = rates.get(membership.college_id)  # type: ignore[arg-type]  # None finds no key.
         due = updatable_dues.get(membership.pk)
         price = rate.get_price(membership.organisation) if rate else Price(amount=None)
         brackets[membership.pk] = price.bracket
@@ -160,7 +160,7 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
         elif due:
             has_changed = price != Price(due.amount, due.bracket) or due.college_id != membership.college_id
             if has_changed and price.amount is not None:
-                changed.append(DueChange(due, membership.college_id, price.amount))
+                changed.append(DueChange(due, cast(int, membership.college_id), price.amount))
         elif membership.college_id is None:
             without_college.append(membership)
         else:
@@ -195,7 +195,7 @@ def prepare_dues(
                 membership=membership,
                 year=year,
                 college=group.college,
-                amount=group.amount,
+                amount=cast(Decimal, group.amount),
                 bracket=plan.brackets[membership.pk],
             )
             audit.record(due, "membership.prepare_due", user=user, changes={"amount": [None, due.amount]})

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -31,7 +32,11 @@ class UnpaidDuesOutcome(TextChoices):
 
 def get_unpaid_dues(membership: Membership) -> QuerySet[Due]:
     """Return the dues of a membership that have a balance to pay, called or not, oldest first."""
-    return Due.objects.with_balance().filter(membership=membership, outstanding_sum__gt=0).order_by("year")
+    return (
+        Due.objects.with_balance()
+        .filter(membership=membership, outstanding_sum__gt=Decimal(0))
+        .order_by("year")
+    )
 
 
 @transaction.atomic

@@ -5,7 +5,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.forms import BaseForm, ModelForm
+from django.forms import ModelForm
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from wagtail.admin import messages
@@ -55,7 +55,7 @@ class CreateUserView(AtomicUserFormMixin, users.CreateView):
 
 
 class EditUserView(AtomicUserFormMixin, users.EditView):
-    def get_form(self, form_class: type[BaseForm] | None = None) -> Any:
+    def get_form(self, form_class: type[ModelForm] | None = None) -> Any:
         form = super().get_form(form_class)
         if is_active_field := form.fields.get("is_active"):
             is_active_field.disabled = True

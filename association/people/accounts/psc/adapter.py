@@ -131,7 +131,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             return
         if not account_linking.is_rpps_trusted(person):
             # The number is public and was only typed by that account's holder, so sign-up may go ahead.
-            if _has_same_name(person.user, sociallogin):
+            if _has_same_name(cast(User, person.user), sociallogin):
                 messages.info(request, EXISTING_ACCOUNT_MESSAGE)
             return
         # Do not sign in to that account: a staff member could put their own number on a member's record to
@@ -168,7 +168,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
     def get_connect_redirect_url(self, request: HttpRequest, socialaccount: SocialAccount) -> str:
         """Link the account to its Person once a Pro Santé Connect identity is connected to it."""
         if socialaccount.pk and socialaccount.user_id == request.user.pk:
-            account_linking.link_by_verified_address(user=request.user)
+            account_linking.link_by_verified_address(user=cast(User, request.user))
         return super().get_connect_redirect_url(request, socialaccount)
 
 
