@@ -70,7 +70,8 @@ def health(port):
         with urlopen(f"http://localhost:{port}/health/", timeout=10) as response:
             return json.load(response)
     except HTTPError as error:
-        return json.load(error)
+        with error:
+            return json.load(error)
     except URLError, ConnectionError, TimeoutError:
         return None
 

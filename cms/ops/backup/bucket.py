@@ -162,5 +162,6 @@ def _is_publicly_readable(bucket: Any, key: str) -> bool:
     try:
         with urlopen(signed_url.partition("?")[0], timeout=10) as response:  # noqa: S310  (the site's own store)
             return response.status == HTTPStatus.OK
-    except HTTPError:
+    except HTTPError as refusal:
+        refusal.close()
         return False

@@ -41,7 +41,7 @@ def next_courses(context) -> dict | None:
 def course_offer(context, course_id: int | str | None) -> dict | None:
     """Return the catalogue's URL and an OfferedCourse, or None unless both are public."""
     url = get_catalogue_url(context["request"])
-    slug = Subquery(Course.objects.filter(pk=course_id or None).values("slug"))
+    slug = Subquery(Course.objects.filter(pk=course_id or None).values("slug")[:1])
     offered = get_offered_course(slug, timezone.now()) if url else None
     return {"url": url, "offered": offered} if offered else None
 

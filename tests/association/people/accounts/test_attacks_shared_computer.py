@@ -136,7 +136,7 @@ def test_owner_is_notified_when_superuser_changes_email_or_password(client, site
 
 @pytest.mark.parametrize(
     ("query", "accept"),
-    [("&" * (settings.DATA_UPLOAD_MAX_NUMBER_FIELDS + 1), "*/*"), ("", "text/html;a*0*=b;a*=c")],
+    [("&" * (settings.DATA_UPLOAD_MAX_NUMBER_FIELDS + 1), "*/*"), ("", "text/html;a*=unknown''b")],
     ids=len,
 )
 def test_unparsable_query_or_accept_header_gets_400_and_no_effect(client, site, query, accept):

@@ -303,7 +303,7 @@ class TestTampering:
         log_failure = SocialAccountAdapter.on_authentication_error
 
         def record(adapter, request, provider, error=None, exception=None, extra_context=None):
-            is_state_unknown = "state_id" in (extra_context or {})
+            is_state_unknown = not exception and "state_id" in (extra_context or {})
             failures.append(
                 "unknown state" if is_state_unknown else f"{exception} {exception and exception.__cause__}"
             )
