@@ -6,7 +6,7 @@ from cms.backoffice.roles import Role
 from tests import factories
 from tests.queries import count_page_queries
 from tests.training import factories as training_factories
-from tests.training.registration.helpers import create_registration
+from tests.training.registration.helpers import create_professional, create_registration, register_people
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications", "site")]
 HOME = "/admin/"
@@ -43,7 +43,7 @@ def test_sessions_of_week_show_remaining_preparation(manager, course):
     training_factories.create_session(course, days=9)
     session = training_factories.create_session(course, days=3)
     assert list(get_panel_tasks(manager, title)) == ["Annuler la session (aucun inscrit)"]
-    create_registration(session)
+    register_people(session, create_professional())
     tasks = get_panel_tasks(manager, title)
     assert list(tasks) == [
         "Envoyer la feuille de présence aux intervenants",

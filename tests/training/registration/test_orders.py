@@ -235,6 +235,6 @@ def test_link_replaces_and_cancels_only_the_people_of_its_order(client, session)
     assert "Qui vient à sa place" in client.get(link, {"personne": first.pk}).text
     for row, data in ((first, newcomer), (second, {"cancel": ""}), (stranger, {"cancel": ""})) * 2:
         client.post(f"{link}?personne={row.pk}", data)
-    page = client.get(link).text
+    page = Client().get(link).text  # Without the messages about these actions.
     assert (get_states(order), get_states(other)) == (["cancelled", "cancelled", "confirmed"], ["confirmed"])
     assert "Costes" in page and "Aubry" not in page and "Roux" not in page
