@@ -13,7 +13,14 @@ BY_FILE = ("tests/journeys/", "tests/browser/", "tests/cms/ops/", "tests/project
 #: These files use the same S3 server, which takes several seconds to start.
 WITH_OBJECT_STORE = ("tests/cms/ops/backup/test_offsite.py", "tests/cms/storage/test_object_store.py")
 #: These tests take long for their number. Started last, one would keep a core busy and the others idle.
-FIRST = ("tests/demo", "tests/association/governance", *BY_TEST, *BY_FILE)
+FIRST = (
+    "tests/browser/test_every_screen.py",
+    "tests/cms/ops/backup/test_conversion.py",
+    "tests/demo",
+    "tests/association/governance",
+    *BY_TEST,
+    *BY_FILE,
+)
 
 
 class FolderScheduling(LoadScopeScheduling):

@@ -13,15 +13,13 @@ from tests.knowledge.drug_factories import (
     create_drug_sheet,
     create_many_drugs,
 )
-from tests.public_site import make_site
 
 pytestmark = pytest.mark.browser
 
 
 @pytest.fixture
-def site(live_server, transactional_db):
-    """Create a site with several drug sheets, one of which is overdue."""
-    site = make_site()
+def drug_sheets(site):
+    """Create several drug sheets, one of which is overdue."""
     index = create_drug_index(site)
     demo_drug = create_drug(
         "Démotinib", ["thorax", "urologie"], brand_names="Démocta", cis_codes="60001234 60001235"
@@ -38,10 +36,9 @@ def site(live_server, transactional_db):
     create_drug_sheet(index, demo_drug, "professionals")
     create_drug_sheet(index, create_drug("Vidolimus"), sections=[], slug="vide")
     create_many_drugs(index, 16)
-    return site
 
 
-def test_facets_work_by_keyboard(open_page, site):
+def test_facets_work_by_keyboard(open_page, drug_sheets):
     page = open_page(NARROW, javascript=False)
     page.goto("/medicaments/")
     page.get_by_text("Filtrer par public").focus()

@@ -255,13 +255,14 @@ def test_a_meeting_cannot_end_in_the_future(session):
 def test_a_tie_or_an_unproclaimed_election_must_be_settled_before_closing(session, roux):
     item = session.items.get()
     election = add_text(item, kind="election")
-    ballot = add_ballot(election, result_sheet={"tied": [1, 2]})
+    candidate = election.candidates.create(person=roux.person)
+    ballot = add_ballot(election, result_sheet={"tied": [str(candidate.pk)]})
     add_ballot(election, "void")
     with refusal("candidats à égalité"):
         opening_and_closing.close_meeting(meeting=session)
 
     update(ballot, result_sheet={})
-    election.candidates.create(person=roux.person, elected=True)
+    update(candidate, elected=True)
     with refusal("proclamez"):
         opening_and_closing.close_without_quorum(meeting=session)
 
