@@ -3,10 +3,12 @@
 from datetime import timedelta
 
 import pytest
+from django.utils import timezone
 
 from newsletter.audiences.models import ONLY_ACCEPTS, REFUSED_CONSENT, SubscriptionPreference, address_hash
 from newsletter.audiences.services.preferences import (
     MAX_PREFERENCES_PER_DAY,
+    NewsletterPreferences,
     get_subscriber_preferences,
     record_preference,
 )
@@ -110,3 +112,16 @@ def test_refused_consent_spares_the_crisis_newsletter_but_an_opt_out_from_everyt
     create_preference(anne, None, False, at=3)
     create_consent(anne, True, at=4)
     assert get_subscriber_preferences(anne) == {newsletter.pk: True, crisis.pk: False, None: True}
+
+
+@pytest.mark.parametrize(("days_later", "has_opted_out"), [(-1, True), (0, False)])
+def test_opt_out_of_a_mailbox_is_lifted_only_by_a_later_consent(days_later, has_opted_out):
+    address = "anne@chu.invalid"
+    opt_out = SubscriptionPreference(at=timezone.now())
+    preferences = NewsletterPreferences(
+        people={},
+        contacts={},
+        consenting={1: opt_out.at + timedelta(days=days_later)},
+        mailbox_opt_outs={address_hash(address): [opt_out]},
+    )
+    assert preferences.has_email_opted_out((1, None), address) is has_opted_out
