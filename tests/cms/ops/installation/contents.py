@@ -21,8 +21,14 @@ def list_definitions() -> list[str]:
 
 
 def _normalise(statement: str) -> str:
-    first, *others = PART_SEPARATOR_PATTERN.split(REWORDING_PATTERN.sub("", statement))
+    first, *others = PART_SEPARATOR_PATTERN.split(_shorten_booleans(REWORDING_PATTERN.sub("", statement)))
     return ", ".join([first, *sorted(part.strip() for part in others)])
+
+
+def _shorten_booleans(statement: str) -> str:
+    """Write conditions as Django did before 6.1, which on SQLite compares a boolean column to 1 or 0."""
+    statement = re.sub(r'("\w+") = 1\b', r"\1", statement)
+    return re.sub(r'("\w+") = 0\b', r"NOT \1", statement)
 
 
 def list_filled_models() -> list[str]:
