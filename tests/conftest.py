@@ -1,5 +1,6 @@
 """Shared fixtures, and the markers that split the tests between `make test` and `make test-slow`."""
 
+import gc
 import shutil
 from contextlib import nullcontext
 from pathlib import Path
@@ -16,6 +17,7 @@ from django.db import connection
 from django.test import TestCase, TransactionTestCase
 from hypothesis import HealthCheck, Phase
 from hypothesis import settings as hypothesis_settings
+from hypothesis.internal.conjecture import providers
 
 from cms.backoffice.views.inspection import RecordInspectView
 from cms.core import modules, shared_cache
@@ -64,6 +66,9 @@ for profile, examples in {"fast": 30, "deep": 1000}.items():
 hypothesis_settings.load_profile("fast")
 # `make test-mutants` only needs to know that a test fails, not its smallest example.
 hypothesis_settings.register_profile("mutation", phases=[Phase.explicit, Phase.generate])
+# Hypothesis also draws the literals of those of our modules that are loaded, and has no setting against it.
+# The examples of a test would depend on the tests that the process ran before.
+patch.object(providers, "is_local_module_file", lambda path: False).start()
 
 
 def pytest_configure(config):
@@ -111,6 +116,11 @@ def pytest_collection():
     """Import the tests on the fixed clock, because some compute their constants from today's date."""
     with fixed_clock():
         return (yield)
+
+
+def pytest_collection_finish():
+    """Spare the garbage collector the code and the tests, which it would read again and again."""
+    gc.freeze()
 
 
 @pytest.hookimpl(wrapper=True)
