@@ -122,17 +122,24 @@ STILL = """() => document.getAnimations()
     .forEach((one) => one.finish())"""
 
 
+#: Resolves once Wagtail's scripts listen to the title and to the slug. They start after the page has loaded.
+TITLE_IS_FOLLOWED = """async () => {
+  const isStarted = (id, name) =>
+    window.wagtail?.app?.getControllerForElementAndIdentifier(document.getElementById(id), name);
+  while (!isStarted("id_title", "w-sync") || !isStarted("id_slug", "w-slug")) {
+    await new Promise(requestAnimationFrame);
+  }
+}"""
+
+
 def fill_page_title(page, title):
-    """Type the title of a new page, retrying until the page's scripts fill in the slug."""
+    """Type the title of a new page, and wait until the page's scripts have filled in the slug."""
+    expect(page.locator("#id_slug")).to_have_attribute("data-controller", "w-slug")
+    page.evaluate(TITLE_IS_FOLLOWED)
     box = page.get_by_role("textbox", name="Titre").first
-    for _ in range(20):
-        for typed in ("", title):
-            box.fill(typed)
-            box.press("Tab")
-        page.wait_for_timeout(1000)
-        if page.locator("#id_slug").input_value():
-            return
-    raise AssertionError("the address of the page does not follow its title")
+    box.fill(title)
+    box.press("Tab")
+    expect(page.locator("#id_slug")).not_to_have_value("")
 
 
 def wait_until_settled(page):

@@ -60,7 +60,7 @@ def answer_questions(page, *labels):
     questions = page.locator(".reader__question--open")
     for label in labels:
         assert page.is_disabled("#reader-submit"), label
-        questions.first.get_by_label(label, exact=True).click(timeout=2000)
+        questions.first.get_by_label(label, exact=True).click()
     assert questions.all_inner_texts() == []
 
 

@@ -8,8 +8,8 @@ from cms.backoffice.roles import Role
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
-def count_posts_of_double_click(page):
-    """Double-click the form's button. The answers have no content, so the page stays as during a slow one."""
+def check_double_click(page, post_count):
+    """Click the form's button twice. The answers have no content, so the page stays as during a slow one."""
     posts = []
 
     def answer(route):
@@ -17,10 +17,15 @@ def count_posts_of_double_click(page):
         route.fulfill(status=204)
 
     page.route(page.url, answer)
-    page.locator("main form[method=post] [type=submit]").first.dblclick(delay=150)
-    page.wait_for_timeout(500)
+    button = page.locator("main form[method=post] [type=submit]").first
+    for _ in range(post_count):
+        with page.expect_request(page.url):
+            button.click()
+    if post_count == 1:
+        button.click(force=True)  # The back office disables it.
+    page.wait_for_timeout(500)  # A request too many would leave now.
     page.unroute(page.url)
-    return posts.count("POST")
+    assert posts.count("POST") == post_count
 
 
 @pytest.mark.parametrize(("javascript", "count"), [(True, 1), (False, 2)])
@@ -29,10 +34,10 @@ def test_public_form_is_sent_once_and_again_after_a_change(open_page, site, java
     page.goto(reverse("account_reset_password"))
     for address in ("eva@exemple.invalid", "eve@exemple.invalid"):
         page.locator("main [name=email]").fill(address)
-        assert count_posts_of_double_click(page) == count
+        check_double_click(page, count)
 
 
 def test_back_office_form_is_sent_once(open_page_as_role):
     page = open_page_as_role(Role.NETWORK_ADMINISTRATOR)
     page.goto(reverse("modules"))
-    assert count_posts_of_double_click(page) == 1
+    check_double_click(page, 1)

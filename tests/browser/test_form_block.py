@@ -1,12 +1,16 @@
 """Browser tests of a form embedded in another page, including on mobile and without JavaScript."""
 
+from datetime import timedelta
+
 import pytest
 from django.core.cache import cache
 from playwright.sync_api import expect
 from wagtail.contrib.forms.models import FormSubmission
 
 from cms.site.pages.models import FormField, FormPage, StandardPage
+from cms.site.pages.public_forms.form_fields import MIN_FILL_SECONDS
 from tests.browser.conftest import NARROW
+from tests.clock import advance_clock
 from tests.cms.site.pages.test_form_pages import FIELDS
 from tests.public_site import add_page, make_site, publish
 
@@ -35,9 +39,9 @@ def fill_in(form):
     form.get_by_label("Message").fill("Bonjour, une question.")
 
 
-def leave_time_to_read(page):
-    """Wait for the minimum fill-in time of the spam check (cms.site.pages.public_forms.form_fields)."""
-    page.wait_for_timeout(3200)
+def leave_time_to_read():
+    """Get past the spam check, which refuses a form that is filled in too quickly."""
+    advance_clock(timedelta(seconds=MIN_FILL_SECONDS + 1))
 
 
 def test_visitor_opens_and_submits_form_inline(open_page, form, assert_accessible):
@@ -53,7 +57,7 @@ def test_visitor_opens_and_submits_form_inline(open_page, form, assert_accessibl
     assert_accessible(page, fits=True)
     assert page.url.endswith(PAGE)
     fill_in(first)
-    leave_time_to_read(page)
+    leave_time_to_read()
     first.get_by_role("button", name="Envoyer").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Formulaire envoyé")
     assert FormSubmission.objects.get().form_data["Nom"] == "Camille Exemple"
@@ -71,7 +75,7 @@ def test_missing_field_is_reported_inline_and_invalid_one_on_the_form_page(open_
 
     fill_in(inline_form)
     inline_form.locator("textarea").first.fill("   ")
-    leave_time_to_read(page)
+    leave_time_to_read()
     inline_form.get_by_role("button", name="Envoyer").click()
     expect(page.get_by_role("alert")).to_contain_text("1 champ à corriger")
     expect(page.get_by_role("alert")).to_be_focused()

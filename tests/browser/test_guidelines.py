@@ -72,5 +72,5 @@ def test_editor_is_led_to_each_mark_and_sees_only_what_changed(site, open_page_a
     page.get_by_role("link", name="Ouvrir ce passage").last.click()
     expect(page.locator("[contenteditable]").get_by_text("rythme]")).to_be_in_viewport()
     page.get_by_role("button", name="Mention à compléter suivante (2 en tout)").click()
-    page.wait_for_timeout(200)
+    page.evaluate("new Promise(requestAnimationFrame)")  # The script selects the text in the next frame.
     assert page.evaluate("getSelection().toString()").endswith("dose]")

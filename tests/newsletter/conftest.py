@@ -113,5 +113,5 @@ def sink(settings):
         settings.OUTBOX_TRANSPORT = "smtp"
         settings.SMTP_HOST = "127.0.0.1"
         settings.SMTP_PORT = server.port
-        settings.SMTP_TIMEOUT = settings.OUTBOX_REPLY_TIMEOUT = 2
+        settings.SMTP_TIMEOUT = settings.OUTBOX_REPLY_TIMEOUT = 15
         yield server

@@ -8,6 +8,7 @@ from uuid import uuid4
 
 import pytest
 from django.db import OperationalError
+from django.test import override_settings
 from django.utils import timezone
 
 from cms.backoffice.mail import dashboard_panels
@@ -178,12 +179,11 @@ def test_ten_temporary_failures_become_permanent(sink, make_message):
 @pytest.mark.parametrize("step", ["rcpt", "data"])
 @pytest.mark.parametrize("how", ["drop", "hang", "nonsense"])
 @pytest.mark.slow
-def test_disconnect_before_data_defers_only_that_message(sink, make_message, settings, step, how):
-    settings.SMTP_TIMEOUT = 0.3
+def test_disconnect_before_data_defers_only_that_message(sink, make_message, step, how):
     poison = make_message()
     other = make_message(to="hugo@chu.invalid")
     sink.script_replies(step, how)
-    with pytest.raises(ServerUnreachableError):
+    with override_settings(SMTP_TIMEOUT=2), pytest.raises(ServerUnreachableError):
         drain(message_queue)
     assert (again(poison).state, poison.attempts) == (State.QUEUED, 1)
     assert drain(message_queue) == 1
@@ -196,7 +196,7 @@ def test_disconnect_before_data_defers_only_that_message(sink, make_message, set
 
 @pytest.mark.parametrize("how", ["take, drop", "drop", "hang", "nonsense"])
 def test_disconnect_before_reply_marks_uncertain_without_resend(sink, make_message, settings, how):
-    settings.OUTBOX_REPLY_TIMEOUT = 0.3
+    settings.OUTBOX_REPLY_TIMEOUT = 2
     message = make_message()
     sink.script_replies("dot", how)
     with pytest.raises(ServerUnreachableError):
@@ -334,8 +334,7 @@ def test_sender_survives_a_database_outage_and_sends_once(sink, make_message, mo
     assert (again(message).state, len(sink.taken)) == (State.ACCEPTED, 1)
 
 
-def test_resent_message_is_byte_identical(sink, make_message, settings):
-    settings.OUTBOX_REPLY_TIMEOUT = 0.3
+def test_resent_message_is_byte_identical(sink, make_message):
     message = make_message()
     sink.script_replies("dot", "take, drop")
     with pytest.raises(ServerUnreachableError):

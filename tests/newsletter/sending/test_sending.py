@@ -8,6 +8,7 @@ from unittest.mock import Mock
 import pytest
 import time_machine
 from django.db import OperationalError
+from django.test import override_settings
 from django.urls import reverse
 from django.utils import timezone
 
@@ -211,7 +212,8 @@ def test_unresponsive_server_does_not_consume_attempts(campaign, sink):
 @pytest.mark.slow
 def test_server_hanging_after_data_leaves_one_message_uncertain(campaign, sink):
     sink.script_replies("dot", "hang")
-    send(campaign)
+    with override_settings(OUTBOX_REPLY_TIMEOUT=2):
+        send(campaign)
     assert sorted(states(campaign).values()) == ["queued"] * 4 + [
         "uncertain"
     ]  # The others are retried later.

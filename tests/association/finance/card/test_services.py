@@ -232,7 +232,7 @@ def test_recorded_payment_that_changes_to_an_unclear_state_is_reported(api, chec
 
 def test_answer_that_a_later_reading_has_overtaken_is_dropped(api, checkout, payment):
     def answer_late(number):
-        Checkout.objects.update(read_at=timezone.now() + timedelta(seconds=1))
+        Checkout.objects.update(read_at=timezone.now() + timedelta(minutes=1))
         return describe("Contested")
 
     api.get_payment.side_effect = answer_late

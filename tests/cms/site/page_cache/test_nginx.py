@@ -4,6 +4,7 @@ import socket
 import tempfile
 import time
 from contextlib import ExitStack
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -15,6 +16,7 @@ from association.organisations.models import Organisation
 from cms.backoffice.roles import Role
 from cms.site.page_cache import versions
 from cms.site.pages.models import NetworkSettings, NewsPage
+from tests.clock import advance_clock
 from tests.cms.site.page_cache import servers
 from tests.cms.site.page_cache.servers import get
 from tests.public_site import (
@@ -108,11 +110,11 @@ def test_content_changes_are_visible_at_next_request(visit, site):
 
 def test_a_scheduled_publication_is_seen_once_its_job_has_run(visit, site):
     page = site.news.add_child(instance=NewsPage(title="Demain", slug="demain", live=False))
-    page.go_live_at = timezone.now() + timezone.timedelta(seconds=4)
+    page.go_live_at = timezone.now() + timedelta(minutes=5)
     page.save_revision().publish()
     wait_until_cached(visit, NEWS)
     assert "Demain" not in visit(NEWS)[1]
-    time.sleep(4)
+    advance_clock(page.go_live_at + timedelta(seconds=1))
     call_command("publish_scheduled")
     assert "Demain" in visit(NEWS)[1]
 

@@ -27,6 +27,7 @@ from cms.site.page_cache.stores import (
 from cms.site.pages.models import NetworkSettings, StandardPage, Theme
 from cms.site.pages.serving import scheduled_changes
 from tests import scratch
+from tests.clock import advance_clock
 from tests.cms.site.page_cache.servers import get_site_environment
 
 THEMES = Theme._meta.db_table
@@ -330,13 +331,12 @@ class TestShared:
         there.end(other_marker)
         assert here.current()[THEMES] == there.current()[THEMES] not in (None, before[THEMES])
 
-    def test_unfinished_write_bumps_version_after_timeout(self, machines, monkeypatch):
+    def test_unfinished_write_bumps_version_after_timeout(self, machines):
         here, there = machines
         before = there.current()[THEMES]
-        monkeypatch.setattr(versions, "WRITE_TIMEOUT_SECONDS", 0.5)
         here.begin([THEMES])
         assert there.current()[THEMES] is None
-        threading.Event().wait(0.6)
+        advance_clock(timedelta(seconds=versions.WRITE_TIMEOUT_SECONDS + 1))
         assert there.current()[THEMES] not in (None, before)
 
     def test_marker_overflow_keeps_cache_disabled(self, machines):

@@ -1,6 +1,5 @@
 """Tests of serving cached pages to visitors, never stale ones."""
 
-import time
 from datetime import timedelta
 from functools import partial
 
@@ -18,6 +17,7 @@ from cms.backoffice.roles import Role
 from cms.site.page_cache import files, versions
 from cms.site.page_cache.tasks import expire_cached_pages
 from cms.site.pages.models import EventIndexPage, NetworkSettings, NewsPage
+from tests.clock import advance_clock
 from tests.public_site import add_event, add_member, add_news, publish
 from tests.queries import CapturedQueries
 
@@ -83,21 +83,21 @@ def test_changes_appear_immediately_on_every_affected_page(site, visit):
 
 def test_ended_event_leaves_upcoming_list_without_write(visit, site):
     index = publish(site.home, EventIndexPage(title="Agenda", slug="agenda"))
-    end = timezone.now() + timedelta(seconds=2)
+    end = timezone.now() + timedelta(minutes=5)
     add_event(index, starts_at=end, ends_at=end)
     assert "Journée régionale" in visit("/agenda/")[0].text
-    time.sleep(2.1)
+    advance_clock(end + timedelta(seconds=1))
     expire_cached_pages()
     assert "Journée régionale" not in visit("/agenda/")[0].text
 
 
 def test_scheduled_page_appears_at_go_live(site, visit):
     page = site.news.add_child(instance=NewsPage(title="Demain", slug="demain", live=False))
-    page.go_live_at = timezone.now() + timedelta(seconds=2)
+    page.go_live_at = timezone.now() + timedelta(minutes=5)
     page.save_revision().publish()
     assert "Demain" not in visit(NEWS)[0].text
     assert visit(NEWS)[1] == 0
-    time.sleep(2)
+    advance_clock(page.go_live_at + timedelta(seconds=1))
     call_command("publish_scheduled")  # A job in cms.ops.jobs runs this every minute.
     assert "Demain" in visit(NEWS)[0].text
 
