@@ -7,6 +7,7 @@ import json
 import os
 import sys
 import sysconfig
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -27,6 +28,7 @@ MAX_PATCHES = 14
 TEMPLATE_DIGESTS = Path(__file__).with_name("overridden_templates.json")
 
 
+@cache
 def is_ours(path):
     # `.ci/run release` installs another Python inside the checkout.
     if Path(path).is_relative_to(sysconfig.get_path("stdlib")):
