@@ -22,8 +22,6 @@ TEST_DATA := var/tests
 TEST_ENV := DJANGO_SETTINGS_MODULE=cms.settings.test DEMO=0 DATA_DIR=$(TEST_DATA)
 APP_TESTS = $(or $(wildcard tests/$(APP) tests/*/$(APP)),$(error No folder of tests/ is named $(APP)))
 PYTEST = $(TEST_ENV) $(BIN)/pytest -q -n auto --maxprocesses 8 $(if $(APP),$(APP_TESTS)) $(PYTEST_ARGS)
-# System tests often wait for another process: one more worker keeps the cores busy.
-SYSTEM_ENV := PYTEST_XDIST_AUTO_NUM_WORKERS=$$(($$(getconf _NPROCESSORS_ONLN) + 1))
 # `make test-release` runs the slow tests that this leaves out.
 STAGE := not release
 # Exit code 5 means that no test was selected, as happens when an app has none for one database.
@@ -64,7 +62,7 @@ test-screens: $(VENV)/.dev $(ICAL_JS) ## Run the slow tests that SQLite is enoug
 
 .PHONY: test-system
 test-system: $(VENV)/.dev $(OIDC_PROVIDER) ## Run the tests of the browser, the races and the servers; needs PostgreSQL, Chromium, nginx and npm
-	.ci/with-postgres env $(SYSTEM_ENV) $(PYTEST) -m "(production_database or both_databases) and $(STAGE)" $(UNLESS_EMPTY)
+	.ci/with-postgres env $(PYTEST) -m "(production_database or both_databases) and $(STAGE)" $(UNLESS_EMPTY)
 
 .PHONY: test-slow
 test-slow: test-screens test-system ## Run both
