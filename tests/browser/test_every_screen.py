@@ -1,10 +1,9 @@
 """Every URL is opened on PostgreSQL, and each template is checked for accessibility once.
 
-The HTML is shown without its scripts, in a tab that already has its stylesheets and axe. Loading it anew
+The HTML is shown without its scripts, in one tab that keeps axe and the usual stylesheets. Loading it anew
 would take much longer. The tests of the scripts check what those add to a page.
 """
 
-import re
 from urllib.parse import urlsplit
 
 import pytest
@@ -16,53 +15,54 @@ from tests.packages import is_ours
 from tests.project.conftest import sample_data  # noqa: F401
 from tests.project.crawl import find_screen_faults, iter_crawl_targets, render_menu_once
 from tests.project.test_permissions import read_table
-from tests.project.visitors import ALLOWED, Visitor, cache_authentication
+from tests.project.visitors import ALLOWED, Visitor, cache_authentication, share_cached_values
 
 pytestmark = pytest.mark.browser
 
 ORIGIN = "http://testserver"
-STYLESHEET = re.compile(r'<link[^>]*rel="stylesheet"[^>]*>')
-#: Wagtail's user bar keeps the stylesheets of the back office in one.
-TEMPLATE_ELEMENT = re.compile(r"<template.*?</template>", re.DOTALL)
-#: Replaces the page by another that has the same stylesheets, and unfolds all that its scripts would.
-SHOW = """(html) => {
+#: Replaces the page by another, and unfolds all that its scripts would. Only new stylesheets are loaded.
+SHOW = """async (html) => {
   const next = new DOMParser().parseFromString(html, "text/html");
   for (const unused of next.querySelectorAll("script, noscript")) unused.remove();
   for (const details of next.querySelectorAll("main details")) details.open = true;
+
+  const loaded = [...document.querySelectorAll("link")];
+  const wanted = [...next.querySelectorAll("link[rel=stylesheet]")];
+  for (const link of wanted) link.remove();
+  while (loaded.length && loaded[0].isEqualNode(wanted[0])) {
+    loaded.shift();
+    wanted.shift();
+  }
+  for (const link of loaded) link.remove();
+  const load = (link) => new Promise((onload, onerror) => Object.assign(link, {onload, onerror}));
+  document.head.append(...wanted);
+  await Promise.all(wanted.map(load));
+
   const root = document.documentElement;
+  for (const name of root.getAttributeNames()) root.removeAttribute(name);
   for (const {name, value} of next.documentElement.attributes) root.setAttribute(name, value);
   document.title = next.title;
   document.body = next.body;
-  return document.fonts.ready.then(() => null);
+  await document.fonts.ready;
 }"""
 
 
-class Tabs:
-    """One tab for each set of stylesheets. The test client answers its requests."""
+def open_tab(context):
+    """Return an empty tab, whose requests for stylesheets and fonts are answered by the test client."""
+    client = Client()
 
-    def __init__(self, context):
-        self.context = context
-        self.pages = {}
-        self.client = Client()
-        context.route("**/*", self.answer)
-
-    def answer(self, route):
+    def answer(route):
         if route.request.resource_type not in ("stylesheet", "font"):
             route.fulfill(content_type="text/html; charset=utf-8", body="<!doctype html>")
             return
-        response = self.client.get(urlsplit(route.request.url).path)
+        response = client.get(urlsplit(route.request.url).path)
         assert response.status_code == 200, route.request.url
         route.fulfill(content_type=response["Content-Type"], body=response.getvalue())
 
-    def show(self, html):
-        stylesheets = "".join(STYLESHEET.findall(TEMPLATE_ELEMENT.sub("", html)))
-        if stylesheets not in self.pages:
-            page = self.context.new_page()
-            page.goto(ORIGIN)
-            page.set_content(f"<!doctype html>{stylesheets}")
-            self.pages[stylesheets] = page
-        self.pages[stylesheets].evaluate(SHOW, html)
-        return self.pages[stylesheets]
+    context.route("**/*", answer)
+    tab = context.new_page()
+    tab.goto(ORIGIN)
+    return tab
 
 
 def is_our_page(response):
@@ -75,6 +75,7 @@ def is_our_page(response):
 
 @render_menu_once()
 @cache_authentication()
+@share_cached_values()
 def test_every_screen_opens_and_each_template_is_accessible(
     sample_data,  # noqa: F811
     create_staff_user,
@@ -89,7 +90,7 @@ def test_every_screen_opens_and_each_template_is_accessible(
     checked_templates = set()
     faults = []
     with chromium.new_context(locale="fr-FR") as context:
-        tabs = Tabs(context)
+        tab = open_tab(context)
         for target in iter_crawl_targets():
             is_allowed = table.get((target.label, "GET"), {}).get(administrator.name) == ALLOWED
             visitor = administrator if is_allowed else superuser
@@ -98,7 +99,8 @@ def test_every_screen_opens_and_each_template_is_accessible(
             templates = {template.name for template in response.templates}
             if templates - checked_templates and is_our_page(response):
                 checked_templates |= templates
-                defects = find_defects_at_both_widths(tabs.show(response.content.decode()), fits=True)
+                tab.evaluate(SHOW, response.content.decode())
+                defects = find_defects_at_both_widths(tab, fits=True)
                 faults += [f"{target.url}: {defect}" for defect in defects]
     assert not faults, "\n".join(faults)
     assert len(checked_templates) > 400

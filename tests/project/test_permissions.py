@@ -6,6 +6,7 @@ as you would review code.
 
 import os
 from collections import Counter
+from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
@@ -27,6 +28,7 @@ from tests.project.visitors import (
     METHOD,
     MISSING,
     Visitor,
+    share_cached_values,
 )
 
 TABLE = Path(__file__).with_name("permissions.tsv")
@@ -180,7 +182,9 @@ def test_crawl_reads_the_export_of_a_list(sample_data):
 @pytest.mark.parametrize("part", range(PARTS))
 def test_every_url_responds_as_permission_table_says(visitors, part, method):
     """The full crawl: request each URL as every role, and check for data leaks and unauthorised writes."""
-    results, faults = crawl(visitors, method, list(iter_crawl_targets())[part::PARTS], read_table())
+    targets = list(iter_crawl_targets())[part::PARTS]
+    with share_cached_values() if method == "GET" else nullcontext():
+        results, faults = crawl(visitors, method, targets, read_table())
     if os.environ.get("WRITE_PERMISSIONS"):
         write_table(results)
     assert differences(results, read_table()) == []

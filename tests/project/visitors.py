@@ -1,5 +1,6 @@
 """The clients that request the URLs of the sample data, and the responses they get."""
 
+import pickle
 from contextlib import contextmanager
 from copy import copy, deepcopy
 from functools import cache
@@ -14,6 +15,7 @@ from django.test import Client
 
 from association.people.services import staff
 from cms.backoffice.roles import Role
+from cms.core import shared_cache
 from tests.factories import UserFactory
 
 # The values used in permissions.tsv.
@@ -87,6 +89,23 @@ def cache_authentication():
         patch.object(ModelBackend, "get_user", lambda backend, pk: copy(user_with_rights(pk))),
         patch.object(staff, "get_expired_role_groups", cache(staff.get_expired_role_groups)),
     ):
+        yield
+
+
+@contextmanager
+def share_cached_values():
+    """Keep the values of `shared_cache` between GET requests, as a real site does.
+
+    The real cache is off while a test has uncommitted rows. This one never expires: the rows must not change.
+    """
+    values = {}
+
+    def get_value(key, compute, copy):
+        if key not in values:
+            values[key] = pickle.dumps(compute()) if copy else compute()
+        return pickle.loads(values[key]) if copy else values[key]
+
+    with patch.object(shared_cache, "_backends", [get_value]):
         yield
 
 
