@@ -112,6 +112,8 @@ FORMER = {"images/a.png": "former", "a.txt": "former"}
 NEW = {"images/b.png": "new", "b.txt": "new"}
 
 
+# The forks only rename files, which takes no lock of the other threads.
+@pytest.mark.filterwarnings("ignore:This process .* is multi-threaded:DeprecationWarning")
 def test_killed_file_swap_rolls_back_even_if_rollback_is_killed(tmp_path):
     for swap_kill_step in range(1, 7):
         for rollback_kill_step in range(1, 7):
