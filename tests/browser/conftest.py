@@ -1,12 +1,13 @@
 """Fixtures for Chromium against a live server. Third-party requests and CSP violations fail the test."""
 
+from threading import Event
 from unittest.mock import patch
 
 import pytest
 from django.conf import settings
 from django.contrib.staticfiles.handlers import StaticFilesHandler
 from django.test import Client
-from playwright.sync_api import expect
+from playwright.sync_api import Locator, expect
 
 from association.membership.representatives.services import representatives
 from tests import factories
@@ -35,6 +36,12 @@ document.addEventListener("DOMContentLoaded", () => {
   }
 });
 """
+#: Wagtail scrolls smoothly and slides its menus. A button that moves during a click misses it.
+MOVE_AT_ONCE = """{
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync("* { scroll-behavior: auto !important; transition-duration: 0s !important }");
+    document.adoptedStyleSheets.push(sheet);
+}"""
 
 
 # Match Playwright's click timeout: a slow machine needs more than the default five seconds to render a PDF.
@@ -55,8 +62,40 @@ def _static_files_are_cached():
         yield
 
 
+@pytest.fixture(scope="session", autouse=True)
+def _clicks_wait_for_scripts():
+    """Make a click that opens a page wait for its deferred scripts, and not only for its first bytes."""
+    click = Locator.click
+
+    def click_and_wait(locator, **options):
+        click(locator, **options)
+        locator.page.wait_for_load_state("domcontentloaded")
+
+    with patch.object(Locator, "click", click_and_wait):
+        yield
+
+
 @pytest.fixture
-def open_page(chromium, live_server):
+def _requests_are_answered(live_server, transactional_db):
+    """End the test once the live server has answered, so that no request meets the next test's rows."""
+    answer = StaticFilesHandler.__call__
+    answered = []
+
+    def answer_and_tell(handler, environ, start_response):
+        event = Event()
+        answered.append(event)
+        try:
+            return answer(handler, environ, start_response)
+        finally:
+            event.set()
+
+    with patch.object(StaticFilesHandler, "__call__", answer_and_tell):
+        yield
+        assert all(event.wait(60) for event in answered)
+
+
+@pytest.fixture
+def open_page(chromium, live_server, _requests_are_answered):
     """Return open_page(viewport=WIDE, javascript=True). Violations by its pages fail the test at teardown.
 
     The menu and all the tabs of detail pages are open, unless `unfolded=False`.
@@ -74,6 +113,7 @@ def open_page(chromium, live_server):
         )
         contexts.append(context)
         context.add_init_script(WATCH_POLICY)
+        context.add_init_script(MOVE_AT_ONCE)
         if unfolded:
             context.add_init_script(UNFOLD_DETAIL_PAGE)
         page = context.new_page()
@@ -126,7 +166,9 @@ STILL = """() => document.getAnimations()
 TITLE_IS_FOLLOWED = """async () => {
   const isStarted = (id, name) =>
     window.wagtail?.app?.getControllerForElementAndIdentifier(document.getElementById(id), name);
+  const deadline = AbortSignal.timeout(30000);
   while (!isStarted("id_title", "w-sync") || !isStarted("id_slug", "w-slug")) {
+    deadline.throwIfAborted();
     await new Promise(requestAnimationFrame);
   }
 }"""
@@ -134,7 +176,6 @@ TITLE_IS_FOLLOWED = """async () => {
 
 def fill_page_title(page, title):
     """Type the title of a new page, and wait until the page's scripts have filled in the slug."""
-    expect(page.locator("#id_slug")).to_have_attribute("data-controller", "w-slug")
     page.evaluate(TITLE_IS_FOLLOWED)
     box = page.get_by_role("textbox", name="Titre").first
     box.fill(title)

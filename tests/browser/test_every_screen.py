@@ -20,7 +20,8 @@ from tests.project.visitors import ALLOWED, Visitor, cache_authentication, share
 pytestmark = pytest.mark.browser
 
 ORIGIN = "http://testserver"
-#: Replaces the page by another, and unfolds all that its scripts would. Only new stylesheets are loaded.
+#: Replaces the page by another, and unfolds all that its scripts would. The first stylesheets stay loaded
+#: for as long as they are the same.
 SHOW = """async (html) => {
   const next = new DOMParser().parseFromString(html, "text/html");
   for (const unused of next.querySelectorAll("script, noscript")) unused.remove();

@@ -139,7 +139,7 @@ def test_name_sent_with_enter_is_not_searched_for_afterwards(open_page_as_role, 
     page = open_page_as_role(SECRETARY)
     page.clock.install()
     page.goto(console_url(meeting))
-    page.clock.pause_at(page.evaluate("Date.now() / 1000 + 1"))
+    page.clock.pause_at(page.evaluate("Date.now() / 1000 + 60"))
     searches = []
     page.on("request", lambda request: SEARCH.search(request.url) and searches.append(request))
     page.keyboard.type("hopitaux 1")

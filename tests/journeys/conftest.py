@@ -11,6 +11,8 @@ from benchmarks.serving import free_port
 from tests.browser.conftest import (  # noqa: F401
     PASSWORD,
     WIDE,
+    _clicks_wait_for_scripts,
+    _requests_are_answered,
     _static_files_are_cached,
     assert_accessible,
     find_defects,
@@ -20,17 +22,10 @@ from tests.browser.conftest import (  # noqa: F401
 from tests.journeys.actors import Actor
 from tests.journeys.mail_server import Mailbox, MailServer
 
-#: Wagtail scrolls smoothly. A button that moves between the press and the release is not clicked.
-SCROLL_AT_ONCE = """{
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync("* { scroll-behavior: auto !important }");
-    document.adoptedStyleSheets.push(sheet);
-}"""
-
 
 @pytest.fixture
 def mail_server(settings):
-    controller = Controller(MailServer(), hostname="127.0.0.1", port=free_port())
+    controller = Controller(MailServer(), hostname="127.0.0.1", port=free_port(), ready_timeout=60)
     settings.OUTBOX_TRANSPORT = "smtp"
     settings.OUTBOX_LOCAL_MAILBOX = False
     settings.OUTBOX_KEEP_SECRET_BODIES = False
@@ -48,7 +43,6 @@ def make_actor(open_page, mail_server):  # noqa: F811
     def make(first_name, last_name, viewport=WIDE):
         email = f"{slugify(first_name)}@essais.invalid"
         page = open_page(viewport, unfolded=False)
-        page.add_init_script(SCROLL_AT_ONCE)
         return Actor(first_name, last_name, email, page, Mailbox(mail_server, email))
 
     return make

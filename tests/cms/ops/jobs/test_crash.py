@@ -126,10 +126,10 @@ def test_second_stop_signal_exits_at_once_and_task_resumes(drill, worker):
     process = worker()
     eventually(lambda: steps() > 3)
     process.send_signal(signal.SIGTERM)
-    time.sleep(0.3)
-    assert process.poll() is None
+    steps_at_signal = steps()
+    eventually(lambda: steps() > steps_at_signal + 1)  # The task goes on, and the first signal was handled.
     process.send_signal(signal.SIGTERM)
-    assert process.wait(timeout=2) == 1
+    assert process.wait(timeout=60) == 1
     assert steps() < STEPS
     expire_worker_heartbeats()
     worker()

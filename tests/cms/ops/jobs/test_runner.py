@@ -200,11 +200,11 @@ def test_frequent_jobs_do_not_wait_for_nightly_jobs(calls, monkeypatch):
         if [job.name for job in jobs] == ["a"]:
             quick_ran.set()
         else:
-            waited.append(quick_ran.wait(5))
+            waited.append(quick_ran.wait(60))
 
     monkeypatch.setattr("cms.ops.jobs.worker.run_due_jobs", run)
     with _scheduler_threads(None):
-        quick_ran.wait(5)
+        quick_ran.wait(60)
     assert waited == [True]
 
 

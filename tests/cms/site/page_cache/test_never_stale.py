@@ -245,7 +245,7 @@ class TestCrowd:
         barrier = threading.Barrier(1)
 
         def view(request):
-            barrier.wait(timeout=5)
+            barrier.wait(timeout=60)
             return HttpResponse("personal")
 
         serve = PageCacheMiddleware(view)

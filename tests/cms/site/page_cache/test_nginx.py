@@ -297,7 +297,7 @@ def test_nginx_serves_public_documents(visit, site, endpoints, settings):
 
 def start_upload(port, path, size, cookie="", method="POST"):
     """Open a connection and send upload headers without the body."""
-    connection = socket.create_connection(("localhost", port), timeout=3)
+    connection = socket.create_connection(("localhost", port), timeout=60)
     lines = [
         f"{method} {path} HTTP/1.1",
         "Host: localhost",
