@@ -18,6 +18,7 @@ from tests.browser.conftest import (  # noqa: F401
     find_defects,
     find_defects_at_both_widths,
     open_page,
+    open_page_as_user,
 )
 from tests.journeys.actors import Actor
 from tests.journeys.mail_server import Mailbox, MailServer
