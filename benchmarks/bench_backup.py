@@ -19,6 +19,7 @@ from benchmarks.measuring import SMOKE, get_size, progress, timed
 from benchmarks.people import fill
 from benchmarks.serving import python
 from cms.ops.backup import postgresql, sqlite
+from cms.ops.jobs.models import LastResult
 
 PEOPLE = get_size("BENCH_PEOPLE", 5_000, smoke=100)
 FILES = 4 if SMOKE else 400
@@ -70,6 +71,7 @@ def get_checksums(folder):
         tables = postgresql.get_table_checksums()
     else:
         tables = sqlite.get_table_checksums(connection.settings_dict["NAME"])
+    del tables[LastResult._meta.db_table]  # The backup itself is recorded there, and a restore keeps that.
     files = {
         path.name: hashlib.sha256(path.read_bytes()).hexdigest()
         for path in (folder / "media" / "documents").iterdir()
