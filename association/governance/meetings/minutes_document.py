@@ -31,7 +31,11 @@ from association.governance.models import (
     Resolution,
     WrittenVote,
 )
-from association.governance.votes.resolution_text import describe_unvoted_text, get_resolution_blocks
+from association.governance.votes.resolution_text import (
+    TEXT_RELATIONS,
+    describe_unvoted_text,
+    get_resolution_blocks,
+)
 from association.governance.votes.result_wording import describe_majority_rule
 from cms.core.french import add_article, format_list, french_date, french_time
 from cms.core.models import AuditEntry
@@ -339,8 +343,7 @@ def _get_resolutions_by_item(meeting: Meeting) -> dict[int, list[Resolution]]:
     by_item = {}
     resolutions = Resolution.objects.filter(item__meeting=meeting).select_related("item__meeting", "college")
     resolutions = resolutions.order_by(F("decided_at").asc(nulls_last=True), "order", "pk")
-    relations = ("ballots", "candidates__person", "candidates__deputy", "seats__body", "written_votes")
-    for resolution in resolutions.prefetch_related(*relations):
+    for resolution in resolutions.prefetch_related(*TEXT_RELATIONS, "written_votes"):
         is_withdrawn = resolution.state == Resolution.State.WITHDRAWN
         was_announced = (
             resolution.created_at <= meeting.opened_at

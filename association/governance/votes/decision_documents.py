@@ -5,6 +5,8 @@ from dataclasses import replace
 from functools import partial
 from itertools import groupby
 
+from django.db.models import prefetch_related_objects
+
 from association.governance.meetings.minutes_wording import (
     describe_opening,
     format_minutes_subject,
@@ -14,7 +16,7 @@ from association.governance.meetings.models.meetings import Meeting
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
 from association.governance.votes.election_wording import announce_round
 from association.governance.votes.models import Ballot, Resolution
-from association.governance.votes.resolution_text import get_resolution_blocks
+from association.governance.votes.resolution_text import TEXT_RELATIONS, get_resolution_blocks
 from association.governance.votes.result_sheet import are_figures_withheld
 from association.governance.votes.result_wording import (
     describe_count_steps,
@@ -47,6 +49,7 @@ def format_extract_title(meeting: Meeting) -> str:
 
 def get_extract_blocks(resolutions: Sequence[Resolution], hidden: Collection[str] = ()) -> list[Block]:
     """Return the extract of the minutes that covers some decisions of one meeting, down to its signatures."""
+    prefetch_related_objects(resolutions, *TEXT_RELATIONS)
     meeting = resolutions[0].item.meeting
     blocks = [Block("text", describe_opening(meeting))]
     for item, decisions in groupby(resolutions, key=lambda resolution: resolution.item):

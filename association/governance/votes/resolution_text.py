@@ -31,6 +31,8 @@ from cms.documents.blocks import Block
 #: The result sheet identifies the account of a staff member who counted. The minutes only name them.
 ACCOUNT_NUMBER_PATTERN = re.compile(r", compte n°\s\d+")
 SEAT_NUMBER_PATTERN = re.compile(r", Siège \d+")
+#: The relations that the text of a resolution reads.
+TEXT_RELATIONS = ("college", "ballots", "candidates__person", "candidates__deputy", "seats__body")
 
 
 def get_resolution_blocks(
@@ -41,7 +43,7 @@ def get_resolution_blocks(
     public: bool = False,
     only_chair: str = "",
 ) -> Iterator[Block]:
-    """Yield a resolution's text and the result of each ballot. Prefetch its ballots, candidates and seats.
+    """Yield a resolution's text and the result of each ballot. Prefetch its `TEXT_RELATIONS`.
 
     Args:
         label: The words above the text, such as « Résolution n° 2 ».

@@ -3,8 +3,10 @@
 from datetime import timedelta
 
 import pytest
+from django.db import connection
 from django.http import HttpResponse, QueryDict
 from django.test import RequestFactory
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from association.governance.bodies.services.mandates import mandates
@@ -124,6 +126,22 @@ def test_ordinary_seats_of_two_colleges_share_a_ballot_only_if_the_whole_body_is
     with pytest.raises(BusinessRuleError, match="pas tous réservés au même collège"):
         prepare(meeting, *labels)
     assert prepare(meeting, *labels, voters="body").college is None
+
+
+def test_extract_makes_as_many_queries_for_three_seats_as_for_one(meeting):
+    board = Body.objects.get(kind=Body.Kind.BOARD)
+    query_counts = []
+    for names in (["Adam"], ["Blanc", "Castan", "Dumas"]):
+        seats = [create_seat(board, f"Siège {name}") for name in names]
+        election = resolutions.prepare_election(item=meeting.current_item, seats=seats)
+        candidates = [stand(election, name) for name in names]
+        hold_round(election, [candidates] * 5)
+        proclaim(election)
+        extract_pdf(Resolution.objects.get(pk=election.pk))  # This fills the caches.
+        with CaptureQueriesContext(connection) as queries:
+            extract_pdf(Resolution.objects.get(pk=election.pk))
+        query_counts.append(len(queries))
+    assert query_counts[0] == query_counts[1]
 
 
 def test_blank_for_one_office_is_not_a_vote_expressed_for_it():
