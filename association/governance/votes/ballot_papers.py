@@ -9,10 +9,10 @@ from django.utils.text import Truncator, capfirst
 from association.governance.meetings.convocation_document import get_meeting_header_data
 from association.governance.meetings.services.officers import get_current_assessors
 from association.governance.meetings.services.quorum import get_attendance_snapshot, get_college_names
-from association.governance.models import Meeting, Resolution
+from association.governance.models import Ballot, Meeting, Resolution
 from association.governance.votes.choices import BallotOption, get_remaining_options
-from association.governance.votes.count_entry import get_count_labels
-from association.governance.votes.posts import count_open_seats, group_by_post
+from association.governance.votes.count_entry import get_count_labels, get_election_count_labels
+from association.governance.votes.posts import assign_to_posts, count_open_seats
 from association.governance.votes.rules.electorate import VotingRight
 from association.governance.votes.rules.secrecy import ALL_VOTERS_LABEL, group_into_ballot_boxes
 from association.governance.votes.rules.tallies import BallotBox
@@ -51,43 +51,57 @@ def render_ballot_papers(meeting: Meeting, resolutions: Sequence[Resolution]) ->
     """Render one ballot for each elector of each resolution, then a tally sheet for each resolution."""
     tellers = [teller.name for teller in get_current_assessors(meeting)]
     unnamed_tellers = [""] * (MIN_SIGNATURES - len(tellers))
+    boxes = get_boxes_to_print(meeting, resolutions)
     return pdf.compile(
         "association/governance/votes/documents/ballot_papers.typ",
         get_meeting_header_data(meeting)
         | {
             "heading": f"{meeting.body}, {french_date(meeting.starts_at)}",
             "tellers": tellers + unnamed_tellers,
-            "votes": [_get_vote_data(meeting, resolution) for resolution in resolutions],
+            "votes": [_get_vote_data(resolution, boxes[resolution]) for resolution in resolutions],
         },
     )
 
 
-def get_boxes_to_print(meeting: Meeting, resolution: Resolution) -> list[BallotBox]:
-    """Return the boxes of the secret ballot in progress, or else those of a ballot that nobody would miss."""
-    if ballot := resolution.ballots.running().filter(secret=True).first():
-        return ballot.boxes
-    votes = [
-        VotingRight(member, member.key)
-        for member in get_attendance_snapshot(meeting).members
-        if member.has_vote and resolution.college_id in (None, member.college)
-    ]
-    return group_into_ballot_boxes(votes, get_college_names(College.objects.all()), secret=True).boxes
+def get_boxes_to_print(
+    meeting: Meeting, resolutions: Sequence[Resolution]
+) -> dict[Resolution, list[BallotBox]]:
+    """Return the boxes of each secret ballot in progress, or else of a ballot that nobody would miss."""
+    running = Ballot.objects.running().filter(resolution__in=resolutions, secret=True)
+    running_boxes = {ballot.resolution_id: ballot.boxes for ballot in running}
+    members = get_attendance_snapshot(meeting).members
+    college_names = get_college_names(College.objects.all())
+    boxes = {}
+    for resolution in resolutions:
+        if resolution.pk in running_boxes:
+            boxes[resolution] = running_boxes[resolution.pk]
+            continue
+        votes = [
+            VotingRight(member, member.key)
+            for member in members
+            if member.has_vote and resolution.college_id in (None, member.college)
+        ]
+        boxes[resolution] = group_into_ballot_boxes(votes, college_names, secret=True).boxes
+    return boxes
 
 
-def _get_vote_data(meeting: Meeting, resolution: Resolution) -> dict:
-    boxes = get_boxes_to_print(meeting, resolution)
+def _get_vote_data(resolution: Resolution, boxes: Sequence[BallotBox]) -> dict:
     if resolution.is_election:
-        questions = _get_election_questions(resolution)
+        options = get_remaining_options(resolution)
+        questions = _get_election_questions(resolution, options)
+        labels = get_election_count_labels(options)
+        round_number = resolution.ballots.valid().exclude(result_sheet={}).count() + 1
     else:
-        options = [{"name": name, "about": ""} for name in ("Pour", "Contre")]
-        questions = [{"post": "", "most": 1, "options": options}]
-    round_number = resolution.ballots.valid().exclude(result_sheet={}).count() + 1
+        answers = [{"name": name, "about": ""} for name in ("Pour", "Contre")]
+        questions = [{"post": "", "most": 1, "options": answers}]
+        labels = get_count_labels(resolution)
+        round_number = 1
     return {
         "text": Truncator(resolution.text).chars(MAX_BALLOT_TEXT_LENGTH),
         "college": str(resolution.college or ""),
-        "round": round_number if resolution.is_election else 1,
+        "round": round_number,
         "questions": questions,
-        "figures": list(get_count_labels(resolution).values()),
+        "figures": list(labels.values()),
         "boxes": [
             {
                 # A ballot names its college only if the colleges are counted apart, or it would be a mark.
@@ -101,9 +115,9 @@ def _get_vote_data(meeting: Meeting, resolution: Resolution) -> dict:
     }
 
 
-def _get_election_questions(election: Resolution) -> list[dict]:
+def _get_election_questions(election: Resolution, remaining: Sequence[BallotOption]) -> list[dict]:
     """Return one question for each post that has an open seat, or a single one if lists are elected."""
-    options = {option.candidates[0]: option for option in get_remaining_options(election)}
+    options = {option.candidates[0]: option for option in remaining}
     if any(candidate.list_name for candidate in options):
         return [{"post": "", "most": 1, "options": [_get_option_data(option) for option in options.values()]}]
     open_seats = count_open_seats(election)
@@ -113,7 +127,7 @@ def _get_election_questions(election: Resolution) -> list[dict]:
             "most": open_seats[post],
             "options": [_get_option_data(options[candidate]) for candidate in candidates],
         }
-        for post, candidates in group_by_post(election, list(options)).items()
+        for post, candidates in assign_to_posts(list(open_seats), list(options)).items()
         if open_seats[post]
     ]
 

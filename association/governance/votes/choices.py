@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from association.governance.votes.models import Candidate, Resolution
-from association.governance.votes.posts import count_open_seats, group_by_post
+from association.governance.votes.posts import assign_to_posts, count_open_seats
 
 
 @dataclass(frozen=True)
@@ -53,7 +53,7 @@ def get_remaining_options(resolution: Resolution) -> list[BallotOption]:
     candidates = list(rows.select_related("person", "organisation"))
     if any(candidate.seat_id for candidate in candidates):
         open_seats = count_open_seats(resolution)
-        groups = group_by_post(resolution, candidates)
+        groups = assign_to_posts(list(open_seats), candidates)
         beaten = {candidate for post, group in groups.items() if not open_seats[post] for candidate in group}
         candidates = [candidate for candidate in candidates if candidate not in beaten]
     return build_ballot_options(candidates)

@@ -1,6 +1,6 @@
 """The entry of a vote count, as the console asks for it and as a teller reads it."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Self
 
@@ -9,7 +9,7 @@ from django.utils.functional import cached_property
 from django.utils.text import capfirst
 
 from association.governance.models import Ballot, Resolution
-from association.governance.votes.choices import get_remaining_options
+from association.governance.votes.choices import BallotOption, get_remaining_options
 from association.governance.votes.rules.tallies import AGAINST, FOR, Tally
 from association.governance.votes.services import counting
 from cms.core.errors import BusinessRuleError
@@ -30,8 +30,11 @@ def get_count_labels(resolution: Resolution) -> dict[str, str]:
     """Map the key of each figure of a paper count to its label, in the order of the tally sheet."""
     if not resolution.is_election:
         return {FOR: "Pour", AGAINST: "Contre", "blancs": "Blancs", "nuls": "Nuls"}
+    return get_election_count_labels(get_remaining_options(resolution))
+
+
+def get_election_count_labels(options: Sequence[BallotOption]) -> dict[str, str]:
     labels = {"bulletins": "Bulletins trouvés", "blancs": "Blancs", "nuls": "Nuls"}
-    options = get_remaining_options(resolution)
     has_several_posts = len({option.candidates[0].post_name for option in options}) > 1
     for option in options:
         first = option.candidates[0]

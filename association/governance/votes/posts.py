@@ -121,7 +121,13 @@ def group_by_post(
     resolution: Resolution, candidates: Sequence[Candidate]
 ) -> dict[ElectedPost, list[Candidate]]:
     """Return every post of an election with those of the candidates who stand for it, in the same order."""
-    posts = get_posts(resolution)
+    return assign_to_posts(get_posts(resolution), candidates)
+
+
+def assign_to_posts(
+    posts: Sequence[ElectedPost], candidates: Sequence[Candidate]
+) -> dict[ElectedPost, list[Candidate]]:
+    """Do as `group_by_post()` with no query, for a caller that has all the posts of the election."""
     if len(posts) == 1:
         return {posts[0]: list(candidates)}
     candidates_by_post = {}

@@ -3,7 +3,9 @@
 import re
 
 import pytest
+from django.db import connection
 from django.test import Client
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from association.governance.meetings.services import attendance
@@ -106,7 +108,7 @@ def test_elections_of_an_item_are_printed_together_and_counted_in_one_form(meeti
 def test_printed_ballots_follow_the_boxes_and_name_no_small_college(meeting):
     text = create_resolution(meeting)
     meeting.participants.filter(college__name="Libéraux").update(vote_weight=3)
-    boxes = ballot_papers.get_boxes_to_print(meeting, text)
+    boxes = ballot_papers.get_boxes_to_print(meeting, [text])[text]
     assert [(box.name, box.vote_weight, box.elector_count) for box in boxes] == [
         ("Hôpitaux", 1, 6),
         ("Libéraux", 3, 6),
@@ -117,6 +119,15 @@ def test_printed_ballots_follow_the_boxes_and_name_no_small_college(meeting):
     words = parse_pdf(ballot_papers.render_ballot_papers(meeting, [text])).words
     assert words.count("Ce bulletin vaut 3 voix") == 4
     assert "Libéraux" not in words
+
+
+def test_ballots_of_three_texts_take_as_many_queries_as_those_of_one(meeting, django_assert_num_queries):
+    texts = [create_resolution(meeting) for _ in range(3)]
+    ballot_papers.render_ballot_papers(meeting, texts)  # This fills the caches.
+    with CaptureQueriesContext(connection) as queries:
+        ballot_papers.render_ballot_papers(meeting, texts[:1])
+    with django_assert_num_queries(len(queries)):
+        ballot_papers.render_ballot_papers(meeting, texts)
 
 
 def test_teller_contests_then_confirms_from_the_convocation_link(meeting, secretary_client):
