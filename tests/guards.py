@@ -18,14 +18,16 @@ from django.template.base import Node
 WRITE = re.compile(r"\s*(INSERT|UPDATE|DELETE|REPLACE|MERGE|TRUNCATE)\b", re.IGNORECASE)
 
 # Tables a GET may write to: the session, sign-in rate limits, the security log (which records exports), and
-# what Wagtail and allauth maintain themselves (editing sessions, e-mail addresses, image renditions, and the
-# row of a setting, which Wagtail creates when its form first opens).
+# what Wagtail and allauth maintain themselves (editing sessions, e-mail addresses and image renditions).
 TABLES_WRITABLE_ON_GET = re.compile(
     r'"(django_session|django_cache|wagtailadmin_editingsession|wagtailusers_userprofile'
     r"|wagtailimages_rendition|wagtailcore_pagesubscription|account_emailaddress|mfa_authenticator"
-    r"|pages_menuandfootersettings|search_searchsettings"
     r"|wagtailcore_referenceindex|auth_user|security_securityevent|usersessions_usersession)\"",
 )
+
+# Wagtail creates the row of a setting when its form first opens.
+SETTINGS_PATH = "/admin/settings/"
+SETTING_CREATION = re.compile(r'INSERT INTO "\w+settings"')
 
 # The OpenID Connect callback is a GET. Its state and nonce prove that this browser started the sign-in.
 PATHS_THAT_WRITE_ON_GET = re.compile(r"/compte/oidc/[^/]+/login/callback/$")
@@ -49,7 +51,7 @@ class QueryGuard:
         self.seen = Counter()
 
     def __call__(self, execute, sql, params, many, context):
-        if WRITE.match(sql) and not TABLES_WRITABLE_ON_GET.search(sql) and not is_security_alert_write():
+        if WRITE.match(sql) and not self.may_write(sql):
             raise AssertionError(f"GET {self.request.path} writes: {sql[:200]}")
         if sql.lstrip().upper().startswith("SELECT") and not REPEATABLE_QUERIES.search(sql):
             self.seen[sql] += 1
@@ -58,6 +60,11 @@ class QueryGuard:
             ):
                 raise AssertionError(f"GET {self.request.path} repeats a query per row: {sql[:300]}")
         return execute(sql, params, many, context)
+
+    def may_write(self, sql):
+        if self.request.path.startswith(SETTINGS_PATH) and SETTING_CREATION.match(sql):
+            return True
+        return TABLES_WRITABLE_ON_GET.search(sql) or is_security_alert_write()
 
 
 #: Project code that wraps every request or statement but runs no query itself. It includes the back-office
@@ -121,7 +128,8 @@ class RequestGuardMiddleware:
             return self.get_response(request)
         with ExitStack() as stack:
             guard = QueryGuard(request)
-            for connection in connections.all(initialized_only=True):
+            # A thread of the live server has no connection yet when its first request arrives.
+            for connection in connections.all():
                 stack.enter_context(connection.execute_wrapper(guard))
             response = self.get_response(request)
         check_snapshot_is_shown(request, response)

@@ -1,9 +1,10 @@
 """Tests that each guard of the test suite fails on the defect it is meant to catch."""
 
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
-from django.db import NotSupportedError
+from django.db import NotSupportedError, connection
 from django.db.models import Count
 from django.http import HttpResponse
 from django.template import Context, Engine, engines
@@ -13,7 +14,7 @@ from association.membership.models import College
 from association.people.models import Person
 from tests import guards
 from tests.factories import CollegeFactory
-from tests.guards import N_PLUS_ONE_THRESHOLD, RequestGuardMiddleware, UndefinedVariable
+from tests.guards import N_PLUS_ONE_THRESHOLD, QueryGuard, RequestGuardMiddleware, UndefinedVariable
 from tests.whitespace import collapse_whitespace
 
 pytestmark = pytest.mark.django_db
@@ -36,6 +37,16 @@ def test_a_get_that_writes_fails():
 
 def test_a_post_may_write():
     assert visit(writing_view, "post").status_code == 200
+
+
+def test_first_request_of_a_thread_is_guarded():
+    """Whether the live server gives a request a new thread depends on the browser's idle connections."""
+
+    def list_wrappers(request):
+        return [type(wrapper) for wrapper in connection.execute_wrappers]
+
+    with ThreadPoolExecutor() as pool:
+        assert QueryGuard in pool.submit(visit, list_wrappers).result()
 
 
 def query_per_row_view(request):
