@@ -44,8 +44,9 @@ MIDDLEWARE = ["tests.whitespace.CollapsedTextMiddleware", *MIDDLEWARE]
 TEMPLATES[0]["OPTIONS"]["string_if_invalid"] = UndefinedVariable("undefined: %s")
 
 # Crawl tests cause thousands of deliberate 4xx responses. Tests of the log read it through caplog.
+# A server error stays in the log, since a browser test has no other way to show its traceback.
 LOGGING["root"]["level"] = "WARNING"
-LOGGING["loggers"]["django.request"]["level"] = "CRITICAL"
+LOGGING["loggers"]["django.request"]["level"] = "ERROR"
 # With autosave, whether a draft is saved before the form is submitted would depend on the machine's speed.
 WAGTAIL_AUTOSAVE_INTERVAL = 0
 # No test may call a real service, whatever the code does. Those that need one start a stand-in.

@@ -1,4 +1,7 @@
-"""Fixtures for Chromium against a live server. Third-party requests and CSP violations fail the test."""
+"""Fixtures for Chromium against a live server.
+
+Third-party requests, server errors and CSP violations fail the test.
+"""
 
 from threading import Event
 from unittest.mock import patch
@@ -118,6 +121,7 @@ def open_page(chromium, live_server, _requests_are_answered):
             context.add_init_script(UNFOLD_DETAIL_PAGE)
         page = context.new_page()
         page.on("request", lambda request: errors.extend(_third_party_errors(request.url, live_server.url)))
+        page.on("response", lambda response: errors.extend(_server_errors(response)))
         page.on("pageerror", lambda error: errors.append(f"script error: {error}"))
         page.on("console", lambda message: errors.extend(_csp_errors(message)))
         return page
@@ -131,6 +135,10 @@ def open_page(chromium, live_server, _requests_are_answered):
 def _third_party_errors(url, here):
     allowed = (here, "data:", "blob:", f"{settings.HELLOASSO_URL}/payer/")  # The last is the local HelloAsso.
     return [] if url.startswith(allowed) else [f"request to another host: {url}"]
+
+
+def _server_errors(response):
+    return [f"server error: {response.url}"] if response.status == 500 else []
 
 
 def _csp_errors(message):

@@ -10,6 +10,7 @@ from association.people.services import invitations
 from cms.backoffice.roles import Role
 from cms.settings.identity import get_psc_providers
 from tests import factories
+from tests.association.people.accounts.fake_psc import build_claims
 from tests.association.people.accounts.helpers import (
     PASSWORD,
     activate_totp,
@@ -130,8 +131,11 @@ def test_pages_linked_from_emails_are_accessible(page, wrongs, settings, live_se
 def test_signed_in_pages_are_accessible(page, wrongs):
     user = factories.UserFactory(first_name="Anne", last_name="Martin")
     user.emailaddress_set.create(email="une.adresse.plutot.longue.pour.un.telephone@chu-essai.invalid")
-    SocialAccount.objects.create(user=user, provider="psc", uid="899700024450", extra_data={})
+    rpps = "10000000006"
+    claims = build_claims(rpps, first_name="Anne", last_name="Martin")
+    SocialAccount.objects.create(user=user, provider="psc", uid=rpps, extra_data={"userinfo": claims})
     submit_login_form(page, user.email)
+    page.wait_for_url("**/espace/")
     assert collect_problems(wrongs, INSIDE) == []
 
 
