@@ -153,7 +153,8 @@ def _group_into_an_order(session):
         ordered_by="Claude Bonnafous",
         confirmed_at=registrations[0].asked_at,
     )
-    registrations.update(order=order)
+    for registration in registrations.select_related("person"):
+        registrations.filter(pk=registration.pk).update(order=order, ordered_name=str(registration.person))
     Fee.objects.filter(registration__order=order).update(
         order_number="BC-4127", billing_email=order.email, announced_session=get_session_details(session)
     )

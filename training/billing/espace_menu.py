@@ -14,7 +14,7 @@ def has_billing_documents(request: HttpRequest) -> bool:
     """Return, in one query, whether the user can see a quote, an agreement or the proof of a seat."""
     user = cast(User, request.user)
     documents = BillingDocument.objects.visible_to(user).order_by().values("pk")
-    return documents.union(get_proof(user).concluded.order_by().values("pk")).exists()
+    return documents.union(get_proof(user).named_seats.order_by().values("pk")).exists()
 
 
 register_entry(

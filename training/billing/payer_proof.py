@@ -4,21 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from decimal import Decimal
 from statistics import multimode
 from typing import TYPE_CHECKING, TypedDict
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from association.finance.models import Invoice, InvoiceLine
 from association.finance.services.files import get_invoice_pdf
 from cms.core.dated import today
-from cms.core.french import format_count, french_date
+from cms.core.french import french_date
 from cms.documents import pdf
 from cms.documents.archives import build_zip, read_stored_file, sanitize_file_name
 from cms.mail import identity
-from cms.site.pages.templatetags.figures import figure
+from training.billing.attendance_statement import StatementRow, describe_session, summarize
 from training.billing.documents import get_billing_pdf
 from training.billing.models import BillingDocument, Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
@@ -26,7 +25,6 @@ from training.billing.services.fees import get_order_fees, get_session_invoices
 from training.catalogue.models import CourseSession
 from training.registration.certificate_files import certificate_pdf
 from training.registration.models import Certificate, Registration
-from training.registration.rules.certificate_codes import format_certificate_code
 from training.registration.rules.lifecycle import State
 
 if TYPE_CHECKING:
@@ -41,7 +39,7 @@ if TYPE_CHECKING:
     CountedSession = WithAnnotations[CourseSession, SeatCount]
 
 
-ATTENDANCE_HEADINGS = ["Participant", "Présence", "Heures suivies", "Code du certificat"]
+CONCLUDED_STATES = (State.ATTENDED, State.ABSENT)
 #: A folder's name leaves room for those of its files in the 260 characters of a Windows path.
 MAX_FOLDER_NAME_LENGTH = 60
 CANCELLED_FOLDER = "Factures annulées et avoirs/"
@@ -63,7 +61,8 @@ class PayerProof:
         with the most seats. If two have as many, only their invoices give a proof.
         """
         paid = order.registrations.filter(fee__in=get_order_fees(order), fee__price__gt=0)
-        employers = multimode(paid.filter(replaced_by=None).values_list("fee__siret", "fee__billed_to"))
+        named = paid.filter(replaced_by=None, person__isnull=False)
+        employers = multimode(named.values_list("fee__siret", "fee__billed_to"))
         if len(employers) == 1:
             siret, billed_to = employers[0]
             paid = paid.filter(fee__siret=siret, fee__billed_to=billed_to)
@@ -110,21 +109,37 @@ class PayerProof:
         )
 
     @property
-    def concluded(self) -> QuerySet[Registration]:
-        """The seats whose attendance is closed, except those of people who have been erased."""
-        return self.registrations.filter(state__in=(State.ATTENDED, State.ABSENT), person__isnull=False)
+    def named_seats(self) -> QuerySet[Registration]:
+        """The seats of closed sessions that were attended, missed or charged all the same, if not erased."""
+        charged = InvoiceLine.objects.uncredited().filter(seat__registration=OuterRef("pk"))
+        invoiced = InvoicedSeat.objects.filter(registration=OuterRef("pk"))
+        awaits_invoice = Q(fee__is_cancelled_late=True) & ~Exists(invoiced)
+        concluded = Registration.objects.filter(session=OuterRef("session"), state__in=CONCLUDED_STATES)
+        is_closed = Q(session__ends_at__lte=timezone.now()) & Exists(concluded)
+        is_owed = is_closed & (awaits_invoice | Exists(charged))
+        return self.registrations.filter(Q(state__in=CONCLUDED_STATES) | is_owed, person__isnull=False)
+
+    @property
+    def seats(self) -> QuerySet[Registration]:
+        """The named seats, and those of erased people that the payer's invoices charge in their sessions."""
+        named = self.named_seats
+        lines = InvoiceLine.objects.uncredited().filter(invoice__in=self.invoices.values("pk"))
+        is_erased = Q(person=None, pk__in=lines.values("seat__registration"))
+        is_beside_named = Q(session__in=named.values("session"))
+        return Registration.objects.filter(Q(pk__in=named.values("pk")) | (is_erased & is_beside_named))
 
     @property
     def is_ready(self) -> bool:
-        return self.concluded.exists()
+        return self.named_seats.exists()
 
     @property
     def certificates(self) -> QuerySet[Certificate]:
-        return Certificate.objects.filter(revoked_at=None, registration__in=self.concluded)
+        attended = self.registrations.filter(state__in=CONCLUDED_STATES, person__isnull=False)
+        return Certificate.objects.filter(revoked_at=None, registration__in=attended)
 
     def get_sessions(self) -> QuerySet[CountedSession]:
         """Return the sessions, latest first, each with the `seat_count` of this payer."""
-        paid = CourseSession.objects.filter(registrations__in=self.concluded)
+        paid = CourseSession.objects.filter(registrations__in=self.seats)
         sessions = paid.annotate(seat_count=Count("registrations"))
         sessions = sessions.select_related("course__provider").prefetch_related("slots")
         return sessions.order_by("-starts_at", "-pk")
@@ -141,29 +156,39 @@ class PayerProof:
         with identity.cache_identity():
             return build_zip(self._iter_files(sessions[::-1]), with_manifest=False)
 
-    def _iter_files(self, sessions: Sequence[CourseSession]) -> Iterator[tuple[str, bytes]]:
+    def list_rows(self, sessions: Sequence[CourseSession]) -> list[StatementRow]:
+        """Return a row for each seat of some sessions: as the invoices list them, then as they were taken."""
+        seats = self.seats.filter(session__in=sessions).select_related("person", "fee").in_bulk()
         certificates = self.certificates.filter(registration__session__in=sessions)
         certificates = certificates.select_related(
             "registration__person", "registration__session__course__provider"
         )
-        by_registration = {certificate.registration_id: certificate for certificate in certificates}
-        seats = self.concluded.filter(session__in=sessions).select_related("person")
-        seats = seats.order_by("person__search_text", "pk")
+        by_seat = {certificate.registration_id: certificate for certificate in certificates}
+        charged = InvoiceLine.objects.uncredited().filter(seat__registration__in=seats)
+        lines = {line.seat.registration_id: line for line in charged.select_related("seat").order_by("pk")}
+        own_invoice_ids = set(self.invoices.values_list("pk", flat=True))
+        rows = []
+        for pk in [*lines, *sorted(seats.keys() - lines.keys())]:
+            line = lines.get(pk)
+            amount = line.remainder if line and line.invoice_id in own_invoice_ids else None
+            rows.append(StatementRow(seats[pk], by_seat.get(pk), line.label if line else "", amount))
+        return rows
+
+    def _iter_files(self, sessions: Sequence[CourseSession]) -> Iterator[tuple[str, bytes]]:
+        rows = self.list_rows(sessions)
         parts = []
         for session in sessions:
-            own_seats = [
-                (seat, by_registration.get(seat.pk)) for seat in seats if seat.session_id == session.pk
-            ]
-            parts.append(_describe_attendance(session, own_seats))
+            own_rows = [row for row in rows if row.seat.session_id == session.pk]
+            parts.append(describe_session(session, own_rows))
             folder = f"{_get_folder_name(session)}/" if len(sessions) > 1 else ""
-            for seat, certificate in own_seats:
-                if certificate:
-                    name = sanitize_file_name(seat.name_for_payer)
-                    yield f"{folder}Certificats/{name}.pdf", certificate_pdf(certificate)
+            for row in own_rows:
+                if row.certificate:
+                    name = sanitize_file_name(row.name)
+                    yield f"{folder}Certificats/{name}.pdf", certificate_pdf(row.certificate)
             for name, data in self._iter_papers(session):
                 yield folder + name, data
         if len(sessions) > 1:
-            parts.append({"heading": "Total", "text": _summarize(list(by_registration.values())), "rows": []})
+            parts.append({"heading": "Total", "text": summarize(rows), "rows": []})
         content = {"title": "Relevé des présences", "about": f"Au {french_date(today())}", "parts": parts}
         yield "Relevé des présences.pdf", pdf.compile("cms/documents/tables.typ", content)
 
@@ -186,34 +211,3 @@ class PayerProof:
 def _get_folder_name(session: CourseSession) -> str:
     name = sanitize_file_name(f"{timezone.localdate(session.starts_at)} {session.course.title}")
     return name[:MAX_FOLDER_NAME_LENGTH].rstrip(" .")
-
-
-def _summarize(certificates: list[Certificate]) -> str:
-    hours = sum((certificate.hours for certificate in certificates), Decimal(0))
-    return f"{format_count(len(certificates), 'présence')}, pour {figure(hours)} h au total."
-
-
-def _describe_attendance(
-    session: CourseSession, seats: list[tuple[Registration, Certificate | None]]
-) -> dict:
-    """Return the part of the attendance statement that lists a payer's people at one session."""
-    rows = []
-    for registration, certificate in seats:
-        name = registration.name_for_payer
-        if certificate:
-            presence = "Complète" if certificate.hours >= session.hours else "Partielle"
-            rows.append(
-                [name, presence, f"{figure(certificate.hours)} h", format_certificate_code(certificate.code)]
-            )
-        else:
-            rows.append([name, "Absence", "0 h", ""])
-    lines = [
-        f"{session.course.provider.name}, {session.when}. Durée : {figure(session.hours)} h.",
-        _summarize([certificate for _, certificate in seats if certificate]),
-    ]
-    return {
-        "heading": session.course.public_title(),
-        "text": "\n".join(lines),
-        "headings": ATTENDANCE_HEADINGS,
-        "rows": rows,
-    }

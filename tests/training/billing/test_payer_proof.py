@@ -114,7 +114,7 @@ def test_employer_and_invoice_prove_only_the_seats_that_they_are_charged(session
     line = credited.invoiced_seats.get().line
     issue_credit_note(invoice=invoice, reason="Erreur", line_amounts={line.pk: line.total}, send=False)
     for scope in (proof, PayerProof.for_invoice(invoice)):
-        assert (list(scope.concluded), scope.invoices.count()) == ([paid], 2)
+        assert (list(scope.seats), scope.invoices.count()) == ([paid], 2)
     assert not PayerProof.for_invoice(Invoice.objects.get(person=own.person)).is_ready
 
 

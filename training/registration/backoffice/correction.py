@@ -44,7 +44,12 @@ class CorrectionForm(QuestionFields, PayerFields):
         help_text="Pour corriger l’orthographe, ici et sur sa fiche. Si quelqu’un d’autre vient, choisissez "
         "plutôt « Remplacer par un collègue ».",
     )
-    ordered_name = NameField(label="Nom sur les documents du payeur", max_length=161, required=False)
+    ordered_name = NameField(
+        label="Nom sur les documents du payeur",
+        max_length=161,
+        required=False,
+        help_text="C’est celui de la commande : il ne suit pas la fiche de la personne.",
+    )
     price = make_fee_formfield("price", label="Nouveau prix", min_value=0, localize=True)
     for_whole_order = forms.BooleanField(
         label="Appliquer le payeur et sa référence à toute la commande", required=False, initial=True
@@ -159,7 +164,7 @@ class CorrectRegistrationView(DoorActionView):
             sentences.append(
                 f"Si le prix, le payeur ou le nom change, un nouveau document remplacera « {document} »."
             )
-        if not can_correct_name(self.request.user, registration):
+        if not registration.ordered_name and not can_correct_name(self.request.user, registration):
             sentences.append(
                 "Le nom se corrige sur la fiche de la personne, par qui gère les adhésions. Enregistrez "
                 "ensuite cet écran pour mettre ses documents à jour."

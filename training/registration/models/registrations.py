@@ -108,7 +108,8 @@ class Registration(models.Model):
         related_name="registrations",
         verbose_name="commande",
     )
-    #: The name that the author of the order typed, if it led to a record that they may not read.
+    #: The name as it was when the seat was put on its order. The order and its documents print it, whatever
+    #: becomes of the record, which their readers may not see.
     ordered_name = models.CharField("nom dans la commande", max_length=161, blank=True, editable=False)
     #: A line of an order for somebody already registered is stored as cancelled, so that it takes no seat
     #: and is not billed. Until that person answers, the author of the order sees this state instead.
@@ -277,6 +278,11 @@ class Registration(models.Model):
     def has_flat_price(self) -> bool:
         """Whether the place costs something that is owed even if the person does not come."""
         return bool(self.agreed_price) and self.fee.is_flat
+
+    @property
+    def is_cancelled_late(self) -> bool:
+        """Whether the registration has ended after the deadline, which leaves its flat price owed."""
+        return hasattr(self, "fee") and self.fee.is_cancelled_late
 
     @property
     def list_price(self) -> Decimal:

@@ -58,8 +58,7 @@ def check_can_correct(registration: Registration) -> None:
     """Raise BusinessRuleError if a registration has nothing left to correct."""
     if registration.person_id is None:
         raise BusinessRuleError("Les données de cette personne ont été effacées.")
-    is_still_owed = hasattr(registration, "fee") and registration.fee.is_cancelled_late
-    if registration.state in State.withdrawn() and not is_still_owed:
+    if registration.state in State.withdrawn() and not registration.is_cancelled_late:
         raise BusinessRuleError("Cette inscription a pris fin : inscrivez de nouveau la personne.")
 
 
@@ -189,6 +188,7 @@ def _correct_names(registration: Registration, names: Mapping[str, str], user: U
     person = Person.objects.locked(registration.participant)
     ordered_name = names.get("ordered_name", registration.ordered_name)
     is_same_on_order = ordered_name == str(person)
+    is_same_with_title = ordered_name == person.formal_name
     changes = {}
     for field in ("first_name", "last_name"):
         if names.get(field, "") not in ("", getattr(person, field)):
@@ -199,6 +199,8 @@ def _correct_names(registration: Registration, names: Mapping[str, str], user: U
         audit.record(person, "registration.correct_name", user=user, changes=changes)
     if is_same_on_order:
         ordered_name = str(person)
+    elif is_same_with_title:
+        ordered_name = person.formal_name
     if ordered_name != registration.ordered_name:
         Registration.objects.filter(pk=registration.pk).update(ordered_name=ordered_name)
         audit.record(registration, "registration.correct_name", user=user)

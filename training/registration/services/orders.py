@@ -68,7 +68,7 @@ class OrderTerms:
 
 class NamedPerson(NamedTuple):
     person: Person
-    #: The name as it was typed, if the record existed: see `Registration.ordered_name`.
+    #: The name as it was typed: see `Registration.ordered_name`.
     ordered_name: str
 
 
@@ -273,13 +273,14 @@ def get_or_create_colleague(
     if not session.course.is_for_general_public:
         namesakes = namesakes.in_address_book()
     registered = namesakes.filter(registrations__in=session.registrations.not_withdrawn()).first()
+    typed_name = f"{first_name} {last_name}".strip()
     if person := registered or min(namesakes.order_by("pk"), key=_rank_record, default=None):
-        return NamedPerson(person, f"{first_name} {last_name}".strip())
+        return NamedPerson(person, typed_name)
     person = create_person(
         last_name=last_name, first_name=first_name, to_confirm=Person.ToConfirm.IDENTITY, **fields
     )
     PersonEmail.objects.create(person=person, address=email, preferred=True, source=PersonEmail.FROM_TRAINING)
-    return NamedPerson(person, "")
+    return NamedPerson(person, typed_name)
 
 
 def _rank_record(person: Person) -> tuple[bool, bool]:

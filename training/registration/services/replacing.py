@@ -104,6 +104,7 @@ def replace(
     fields: dict[str, Any] = dict(get_employment_fields(person, organisation))
     if registration.order_id:
         fields |= {name: getattr(registration, name) for name in ("order", "organisation", "workplace")}
+        fields["ordered_name"] = person.formal_name
     replacement = assign_seat(
         session=session, person=person, seat=seat, user=user, replaces=registration, notify=notify, **fields
     )

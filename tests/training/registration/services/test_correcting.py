@@ -144,10 +144,11 @@ def test_correction_that_changes_nothing_logs_and_sends_nothing(event):
 
 
 @pytest.mark.parametrize(
-    ("ordered_name", "expected"), [("Anne Aubry", "Anne Aubrie"), ("A. Aubry", "A. Aubry")]
+    ("ordered_name", "expected"),
+    [("Anne Aubry", "Anne Aubrie"), ("Dr Anne Aubry", "Dr Anne Aubrie"), ("A. Aubry", "A. Aubry")],
 )
 def test_corrected_name_is_told_and_goes_on_an_order_that_spelt_it_the_same(event, ordered_name, expected):
-    seat = create_seat(event, "Aubry", ordered_name=ordered_name)
+    seat = create_seat(event, create_nurse("Aubry", title="dr"), ordered_name=ordered_name)
     other = create_seat(event, "Blanc")
     with record_effects() as effects:
         correct_registration(registration=seat, names={"last_name": "Aubrie"})

@@ -152,7 +152,7 @@ def test_named_colleague_is_the_best_record_of_that_name_and_address_or_a_new_on
     created, ordered_name = find()
     assert (created not in unfit, ordered_name, created.emails.get().is_unverified_third_party) == (
         True,
-        "",
+        "Anne Aubry",
         True,
     )
     verified = create_nurse("Aubry")
