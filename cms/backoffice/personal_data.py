@@ -1,4 +1,4 @@
-"""Personal data declarations for the audit log, imports, the trash and background task results."""
+"""Personal data declarations for the audit log, imports, issued documents, the trash and task results."""
 
 from __future__ import annotations
 
@@ -10,9 +10,11 @@ from django.db.models import Model, Q, QuerySet
 from django.tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
+from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.core import merged_records
 from cms.core.errors import BusinessRuleError
 from cms.core.models import ANONYMOUS_LABEL, AuditEntry
+from cms.documents.models import IssuedDocument
 from cms.imports.formats import all_formats, find_format
 from cms.imports.models import ImportBatch, ImportEffect, ImportRow
 from cms.imports.reading import has_row
@@ -329,3 +331,15 @@ declare_retention(
         status__in=FINISHED_TASK_STATUSES, finished_at__lt=cutoff
     ),
 )
+
+declare_table(
+    "documents.IssuedDocument",
+    "Documents émis dont la correction cite la personne",
+    purpose="Conserver chaque document tel qu’il a été remis",
+    retention="Aussi longtemps que la facture, la séance ou la formation qu’il concerne",
+    erasure=Erasure.KEEP,
+    reason="Un document remis à un tiers fait preuve : il ne peut plus être modifié.",
+    texts=("reason",),
+    export_columns={"Document": str, "Motif": "reason"},
+)
+connect_file_cleanup(IssuedDocument)

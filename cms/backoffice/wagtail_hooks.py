@@ -16,6 +16,7 @@ from cms.backoffice.collection_logging import log_file_move
 from cms.backoffice.global_search import GlobalSearchView
 from cms.backoffice.home import AllTasksView, TodayPanel
 from cms.backoffice.imports import hooks as import_hooks  # noqa: F401 (joins Wagtail by being imported)
+from cms.backoffice.issued_documents import download_issued_document
 from cms.backoffice.launch_checklist import LaunchChecklistView
 from cms.backoffice.log_formatting import make_log_formatter
 from cms.backoffice.mail import dashboard_panels as mail_cards  # noqa: F401 (joins the home page by being imported)
@@ -83,6 +84,11 @@ def register_global_search():
 @hooks.register("register_admin_urls")
 def register_modules_url():
     return [path("modules/", ModulesView.as_view(), name="modules")]
+
+
+@hooks.register("register_admin_urls")
+def register_issued_document_url():
+    return [path("documents-emis/<int:pk>/", download_issued_document, name="issued_document")]
 
 
 @hooks.register("register_admin_urls")

@@ -1,6 +1,6 @@
-"""Generation of downloadable documents.
+"""Generation and storage of downloadable documents.
 
 `pdf.compile` renders a Typst template on the network's letterhead, `exports` writes CSV and Excel files, and
-`word` builds Word documents. The package also draws QR codes and locks the numbering of invoices and
-receipts. It has no models.
+`word` builds Word documents. `kinds` declares each PDF or Word document as issued or as a working copy, and
+`services` keeps the issued ones.
 """

@@ -7,8 +7,6 @@ from collections.abc import Collection, Iterable
 
 from django.db.models.fields.files import FieldFile
 
-from cms.documents.stored_pdfs import read_file
-
 MANIFEST_FILE_NAME = "MANIFESTE.txt"
 
 
@@ -42,6 +40,11 @@ def sanitize_file_name(text: str) -> str:
     return "".join(
         "-" if character in '/\\:*?"<>|' or not character.isprintable() else character for character in text
     )[:120]
+
+
+def read_file(file: FieldFile) -> bytes:
+    with file.open("rb") as stream:
+        return stream.read()
 
 
 def read_stored_file(name: str, file: FieldFile) -> tuple[str, bytes]:

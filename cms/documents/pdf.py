@@ -7,7 +7,7 @@ import time
 import unicodedata
 from collections.abc import Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext
-from datetime import date, datetime
+from datetime import UTC, date, datetime
 from decimal import Decimal
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -41,7 +41,12 @@ NON_LATIN_CHARACTER_PATTERN = re.compile(r"[^\n -~\u00a0-\u024f\u2010-\u202f\u20
 
 
 def compile(
-    template_name: str, data: dict, *, folder: Path | None = None, standards: Iterable[str] = ("ua-1",)
+    template_name: str,
+    data: dict,
+    *,
+    folder: Path | None = None,
+    standards: Iterable[str] = ("ua-1",),
+    made_on: date | None = None,
 ) -> bytes:
     """Render a Typst template, given by its path in templates/, as a French PDF/UA-1 file with page numbers.
 
@@ -54,6 +59,7 @@ def compile(
             (name, postal, phone, email, legal, colour) and "demo", which marks it « Démonstration ».
         folder: The template folder. A document that embeds files uses `temporary_template_folder()`.
         standards: The PDF standards that Typst enforces.
+        made_on: The date of creation that the file bears. With it, the same data give the same bytes.
 
     Raises:
         ValueError: There is no such template.
@@ -61,7 +67,7 @@ def compile(
     """
     if folder is None:
         with _open_template_folder() as default_folder:
-            return compile(template_name, data, folder=default_folder, standards=standards)
+            return compile(template_name, data, folder=default_folder, standards=standards, made_on=made_on)
     path = folder / template_name
     if not TEMPLATE_NAME_PATTERN.fullmatch(template_name) or not path.is_file():
         raise ValueError(f"not the name of a document: {template_name!r}")
@@ -69,7 +75,7 @@ def compile(
     deadline = time.monotonic() + MAX_RETRY_SECONDS
     for _ in range(MAX_ATTEMPTS):
         try:
-            return compile_source(path, json_data, standards, root=folder)
+            return compile_source(path, json_data, standards, root=folder, made_on=made_on)
         except TypesettingError as error:
             if not (match := MISSING_GLYPH_ERROR_PATTERN.search(str(error))):
                 raise
@@ -77,7 +83,8 @@ def compile(
             if not (missing := _get_missing_characters(match)) or time.monotonic() > deadline:
                 break
             json_data = json_data.translate(dict.fromkeys(map(ord, missing), PLACEHOLDER_CHARACTER))
-    return compile_source(path, NON_LATIN_CHARACTER_PATTERN.sub("?", json_data), standards, root=folder)
+    json_data = NON_LATIN_CHARACTER_PATTERN.sub("?", json_data)
+    return compile_source(path, json_data, standards, root=folder, made_on=made_on)
 
 
 def compile_png(template_name: str, data: dict) -> bytes:
@@ -119,11 +126,20 @@ def _find_local_files() -> dict[Path, Path]:
 
 
 def compile_source(
-    path: Path, json_data: str = "{}", standards: Iterable[str] = (), *, root: Path | None = None
+    path: Path,
+    json_data: str = "{}",
+    standards: Iterable[str] = (),
+    *,
+    root: Path | None = None,
+    made_on: date | None = None,
 ) -> bytes:
     """Compile a Typst file to PDF. It cannot read anything outside `root`, by default its own folder."""
     return TYPESETTER.typeset(
-        input=path, root=root or path.parent, sys_inputs={"data": json_data}, pdf_standards=list(standards)
+        input=path,
+        root=root or path.parent,
+        sys_inputs={"data": json_data},
+        pdf_standards=list(standards),
+        timestamp=datetime(made_on.year, made_on.month, made_on.day, 12, tzinfo=UTC) if made_on else None,
     )
 
 

@@ -44,6 +44,7 @@ INSTALLED_APPS = [
     "cms.security",
     "cms.forms",
     "cms.imports",
+    "cms.documents.apps.DocumentsConfig",
     "cms.backoffice.apps.BackofficeConfig",
     "cms.patches",
     "cms.ops.jobs.apps.JobsConfig",

@@ -13,8 +13,8 @@ from django.template.loader import render_to_string
 from cms.core.french import french_date
 from cms.core.shared_cache import cached
 from cms.documents import pdf
+from cms.documents.archives import read_file
 from cms.documents.html_parts import html_to_parts
-from cms.documents.stored_pdfs import read_file
 from cms.mail.identity import SenderIdentity, get_current_identity
 from cms.site.pages.images.image_serving import is_unrestricted_image
 from knowledge.empty_blocks import drop_empty_blocks, get_filled_blocks

@@ -18,6 +18,8 @@ from wagtail.contrib.settings.models import AbstractSetting
 from wagtail.models import Page, Task
 
 from cms.core.discovery import get_added_apps, get_project_apps
+from cms.documents.kinds import issued_kinds
+from cms.documents.models import IssuedDocument
 from cms.ops.backup.excluded_data import excluded_tables
 from cms.privacy.table_policies import get_table_policies
 from cms.security.token_urls import redact_tokens
@@ -69,6 +71,14 @@ def get_exported_models() -> list[type[models.Model]]:
         and model._meta.label_lower not in confidential
         and model._meta.db_table not in excluded_tables
     ]
+
+
+def get_exported_rows(model: type[models.Model]) -> models.QuerySet:
+    """Return the rows of a model to export, which excludes the confidential kinds of issued documents."""
+    rows = model._base_manager.order_by("pk")
+    if model is IssuedDocument:
+        return rows.exclude(kind__in=[kind.code for kind in issued_kinds.values() if kind.is_confidential])
+    return rows
 
 
 def get_exported_fields(model: type[models.Model]) -> list[models.Field]:
@@ -125,7 +135,7 @@ class ExportedTable:
             for field in self.fields
             if field.is_relation
         }
-        for row in self.model._base_manager.order_by("pk").iterator(chunk_size=1000):
+        for row in get_exported_rows(self.model).iterator(chunk_size=1000):
             cells: list[object] = []
             for field in self.fields:
                 if field.many_to_many:

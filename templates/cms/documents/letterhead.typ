@@ -93,5 +93,7 @@ mark
 v(10pt)
 heading(level: 1, title)
 }
+// A correction names the version that it replaces: see describe_replacement() in services.py.
+if data.at("replacement", default: "") != "" { par(strong(data.replacement)) }
 body
 }

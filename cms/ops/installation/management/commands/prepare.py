@@ -41,5 +41,6 @@ class Command(BaseCommand):
         steps.end()
         with suppress_info_logs():
             call_command("load_demo" if settings.DEMO else "init_site", stdout=self.stdout)
+        call_command("store_documents", verbosity=0)
         call_command("rebuild_search", if_outdated=True, verbosity=0)
         sys.stderr.write(f"  Prêt en {time.monotonic() - started:.0f} s.\n")
