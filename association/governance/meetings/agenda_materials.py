@@ -12,6 +12,7 @@ from association.governance.meetings.convocation_document import get_agenda_part
 from association.governance.models import AgendaDocument, AgendaItem, Candidate, Meeting, Resolution
 from association.governance.votes.outgoing import get_outgoing_without_candidacy
 from association.governance.votes.result_wording import describe_last_result
+from association.governance.votes.seat_terms import get_term_announcements
 
 
 @dataclass
@@ -21,8 +22,8 @@ class ItemMaterials:
     Attributes:
         documents: Its documents, as (title, URL). One that the reader cannot open has a generic title and no
             URL.
-        texts: Its resolutions, each with `active_candidates`, the candidates who have not withdrawn, and
-            `outgoing`, the mandates of the outgoing members who do not stand.
+        texts: Its resolutions, each with `active_candidates`, the candidates who have not withdrawn,
+            `outgoing`, the mandates of the outgoing members who do not stand, and `short_terms`.
     """
 
     item: AgendaItem
@@ -55,7 +56,9 @@ def get_agenda_materials(
     prefetch_related_objects(items, Prefetch("resolutions", resolutions, to_attr="texts"))
     texts = [text for item in items for text in item.texts]
     outgoing = get_outgoing_without_candidacy(texts, meeting.day)
+    short_terms = get_term_announcements(meeting, texts)
     for text in texts:
+        text.short_terms = short_terms.get(text.pk, "")
         text.outgoing = outgoing.get(text.pk, [])
 
     def get_materials(item):

@@ -18,10 +18,11 @@ from association.governance.meetings.convocation_document import (
 )
 from association.governance.meetings.minutes_wording import format_body_complement, format_minutes_subject
 from association.governance.meetings.services.quorum import get_applicable_decision_rules
-from association.governance.models import AgendaItem, Candidate, ItemKind, Mandate, Meeting, Resolution
+from association.governance.models import AgendaItem, Candidate, ItemKind, Mandate, Meeting, Resolution, Seat
 from association.governance.votes.outgoing import get_outgoing_without_candidacy
 from association.governance.votes.posts import group_by_post
 from association.governance.votes.rules.seat_allocation import ElectionMethod
+from association.governance.votes.seat_terms import SeatTerms
 from association.meetings.schedule import format_long_date, format_meeting_time
 from association.organisations.towns import get_official_town_name
 from association.people.models import Person
@@ -90,6 +91,7 @@ def _get_letter_data(meeting: Meeting) -> dict:
     network = get_current_identity()
     resolutions = _get_announced_resolutions(meeting)
     outgoing = get_outgoing_without_candidacy(resolutions, meeting.day)
+    terms = SeatTerms(meeting, Seat.objects.filter(elections__in=resolutions))
     wording = get_letter_wording(meeting)
     noun = "seconde convocation" if meeting.is_second_call else "convocation"
     if meeting.short_notice_reason:
@@ -113,7 +115,7 @@ def _get_letter_data(meeting: Meeting) -> dict:
             post
             for row in resolutions
             if row.is_election
-            for post in _get_posts_data(row, outgoing.get(row.pk, []))
+            for post in _get_posts_data(row, outgoing.get(row.pk, []), terms)
         ],
         "today": timezone.localdate(),
         "mode": meeting.mode,
@@ -204,7 +206,7 @@ def _group_texts(resolutions: list[Resolution]) -> list[tuple[str, list[str]]]:
     return [(item.title, rows) for item, rows in texts.items()]
 
 
-def _get_posts_data(election: Resolution, outgoing: list[Mandate]) -> list[dict]:
+def _get_posts_data(election: Resolution, outgoing: list[Mandate], terms: SeatTerms) -> list[dict]:
     candidates = election.candidates.filter(withdrawn=False).select_related(
         "person", "organisation", "deputy"
     )
@@ -213,6 +215,7 @@ def _get_posts_data(election: Resolution, outgoing: list[Mandate]) -> list[dict]
             "body": post.seats[0].body.name,
             "name": post.name or "Tous collèges",
             "seats": len(post.seats),
+            "short_terms": terms.announce(post.seats),
             "candidates": [_describe_candidate(candidate) for candidate in post_candidates],
             "outgoing": [_describe_outgoing(row) for row in outgoing if row.seat in post.seats],
         }

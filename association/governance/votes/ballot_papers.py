@@ -16,6 +16,7 @@ from association.governance.votes.posts import assign_to_posts, count_open_seats
 from association.governance.votes.rules.electorate import VotingRight
 from association.governance.votes.rules.secrecy import ALL_VOTERS_LABEL, group_into_ballot_boxes
 from association.governance.votes.rules.tallies import BallotBox
+from association.governance.votes.seat_terms import get_term_announcements
 from association.membership.models import College
 from cms.core.french import french_date
 from cms.documents import pdf
@@ -52,13 +53,17 @@ def render_ballot_papers(meeting: Meeting, resolutions: Sequence[Resolution]) ->
     tellers = [teller.name for teller in get_current_assessors(meeting)]
     unnamed_tellers = [""] * (MIN_SIGNATURES - len(tellers))
     boxes = get_boxes_to_print(meeting, resolutions)
+    short_terms = get_term_announcements(meeting, resolutions)
     return pdf.compile(
         "association/governance/votes/documents/ballot_papers.typ",
         get_meeting_header_data(meeting)
         | {
             "heading": f"{meeting.body}, {french_date(meeting.starts_at)}",
             "tellers": tellers + unnamed_tellers,
-            "votes": [_get_vote_data(resolution, boxes[resolution]) for resolution in resolutions],
+            "votes": [
+                _get_vote_data(resolution, boxes[resolution], short_terms.get(resolution.pk, ""))
+                for resolution in resolutions
+            ],
         },
     )
 
@@ -85,7 +90,7 @@ def get_boxes_to_print(
     return boxes
 
 
-def _get_vote_data(resolution: Resolution, boxes: Sequence[BallotBox]) -> dict:
+def _get_vote_data(resolution: Resolution, boxes: Sequence[BallotBox], short_terms: str) -> dict:
     if resolution.is_election:
         options = get_remaining_options(resolution)
         questions = _get_election_questions(resolution, options)
@@ -99,6 +104,7 @@ def _get_vote_data(resolution: Resolution, boxes: Sequence[BallotBox]) -> dict:
     return {
         "text": Truncator(resolution.text).chars(MAX_BALLOT_TEXT_LENGTH),
         "college": str(resolution.college or ""),
+        "short_terms": short_terms,
         "round": round_number,
         "questions": questions,
         "figures": list(labels.values()),

@@ -15,6 +15,7 @@ from association.governance.models import AgendaItem, Ballot, Body, Candidate, M
 from association.governance.votes.outgoing import get_outgoing_mandate
 from association.governance.votes.posts import get_post_key, group_by_post, group_seats, name_college_post
 from association.governance.votes.rules.seat_allocation import ElectionMethod
+from association.governance.votes.seat_terms import SeatTerms
 from association.governance.votes.seats_to_elect import UNELECTED_ORIGINS, is_seat_due
 from association.membership.models import College, Membership, Representative
 from association.organisations.models import Organisation
@@ -148,6 +149,10 @@ class ElectionPlan:
         for post in posts:
             post.key = f"seat{min((place.seat.pk for place in post.places), default=post.seat.pk)}"
         return posts
+
+    @cached_property
+    def terms(self) -> SeatTerms:
+        return SeatTerms(self.meeting, [seat for post in self.posts for seat in post.selected])
 
     def _get_prepared_posts(self) -> list[PlannedPost]:
         posts = []

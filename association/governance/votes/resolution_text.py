@@ -58,6 +58,7 @@ def get_resolution_blocks(
     if resolution.college_id:
         text += f"\nSeul le collège « {resolution.college} » prend part au vote."
     yield Block("quote", text, lead=label)
+    yield from _get_short_term_blocks(resolution)
     if not public and resolution.initial_text not in ("", resolution.text):
         yield Block("text", _describe_amendment(resolution))
     for ballot in resolution.ballots.all():
@@ -71,6 +72,13 @@ def get_resolution_blocks(
         yield from _get_proclamation_blocks(resolution, public=public)
     elif resolution.state == Resolution.State.PREPARED:
         yield Block("text", "Aucun résultat n’est proclamé.")
+
+
+def _get_short_term_blocks(resolution: Resolution) -> Iterator[Block]:
+    """Yield what the voters of the first round that stands were told of the short terms."""
+    sheets = [row.result_sheet for row in resolution.ballots.all() if row.state == Ballot.State.CLOSED]
+    if sheets and "short_terms" in sheets[0]:
+        yield Block("text", sheets[0]["short_terms"])
 
 
 def _get_ballot_blocks(

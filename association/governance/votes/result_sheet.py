@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 
 #: The version of the sheet's format. Increase it when the content changes.
-RESULT_FORMAT_VERSION = 6
+RESULT_FORMAT_VERSION = 7
 FOR_AGAINST_LABELS = {FOR: "Pour", AGAINST: "Contre"}
 #: The labels of seats that only number them, and so say nothing of what their holders do.
 PLAIN_SEAT_LABEL_PATTERN = re.compile(r"(siège|membre|poste)\b.*", re.IGNORECASE)

@@ -24,6 +24,7 @@ from association.governance.votes.receipts import ReceiptsLink, read_receipts_co
 from association.governance.votes.result_wording import describe_ballot_result, describe_paper_ballots
 from association.governance.votes.rules.secrecy import get_secrecy_warning
 from association.governance.votes.rules.tallies import AGAINST, FOR
+from association.governance.votes.seat_terms import announce_short_terms
 from association.governance.votes.services import paper_counts, voting
 from cms.core.errors import BusinessRuleError
 from cms.core.primary_keys import parse_pk
@@ -106,6 +107,13 @@ class OpenBallot:
     @property
     def secrecy_warning(self) -> str:
         return get_secrecy_warning(self.ballot.boxes) if self.ballot.secret else ""
+
+    @cached_property
+    def short_terms(self) -> str:
+        election = self.ballot.resolution
+        if not election.is_election:
+            return ""
+        return cached_until_write(f"short terms {election.pk}", partial(announce_short_terms, election))
 
     def describe_choice(self, choice: list[str] | None) -> str:
         """Return the labels of the chosen options, « Abstention » for none, or "" for a secret vote."""

@@ -53,10 +53,7 @@ def _notify_starts_and_ends(before: list[Mandate], after: list[Mandate]) -> set[
     notified = set()
     for mandate in after:
         if mandate not in before and mandate.start_on >= today() - MAX_START_NOTICE_DELAY:
-            is_renewal = any(
-                (old.person_id, old.seat_id, old.kind) == (mandate.person_id, mandate.seat_id, mandate.kind)
-                for old in before
-            )
+            is_renewal = any(_is_renewed_by(old, mandate) for old in before)
             _notify_holder(mandate, "mandate_started", mandate.start_on, is_renewal=is_renewal)
             notified.add(mandate.person_id)
     former_ends = {mandate.pk: mandate.end_on or date.max for mandate in before}
@@ -65,6 +62,13 @@ def _notify_starts_and_ends(before: list[Mandate], after: list[Mandate]) -> set[
             _notify_holder(mandate, "mandate_ended", mandate.end_on, is_over=has_ended(mandate))
             notified.add(mandate.person_id)
     return notified
+
+
+def _is_renewed_by(old: Mandate, new: Mandate) -> bool:
+    """Return whether a mandate follows the same person's, on the same seat or between ordinary seats."""
+    if (old.person_id, old.kind) != (new.person_id, new.kind):
+        return False
+    return old.seat_id == new.seat_id or not (old.seat.is_officer_seat or new.seat.is_officer_seat)
 
 
 def notify_expired_mandates() -> None:

@@ -202,6 +202,10 @@ class PostForm(forms.Form):
         return ", ".join(words)
 
     @property
+    def short_terms(self) -> str:
+        return self.plan.terms.announce(self.post.selected)
+
+    @property
     def lacks_candidates(self) -> bool:
         return len(self.candidates) + len(self.unconfirmed_ids) < max(len(self.post.selected), 1)
 

@@ -8,6 +8,7 @@ from association.governance.meetings.console.forms import ConsoleFormView
 from association.governance.models import AgendaItem
 from association.governance.votes.console.count_forms import BallotConsoleView
 from association.governance.votes.console.votes import ItemVotes
+from association.governance.votes.seat_assignment import SeatAssigner, ShortSeat
 from association.governance.votes.services import ballots, counting, elections
 from cms.backoffice.fields import LastDayField
 from cms.core.cleaners import normalize_text
@@ -61,6 +62,26 @@ class BreakTieView(BallotConsoleView):
         return f"{capfirst(chosen.ballot_label)} : siège obtenu ({reason.strip()})."
 
 
+class ShortSeatField(forms.TypedChoiceField):
+    """The choice of the winner who takes a short term. The votes propose one, unless they are tied."""
+
+    def __init__(self, short_seat: ShortSeat) -> None:
+        super().__init__(label=f"Mandat {short_seat.term_end}", coerce=int, empty_value=None, required=False)
+        self.short_seat = short_seat
+        choices: list[tuple[int | str, str]] = [(winner.pk, str(winner)) for winner in short_seat.winners]
+        proposed = short_seat.proposed
+        if proposed is None:
+            choices.insert(0, ("", "Personne : ce siège n’est pas pourvu"))
+        elif proposed.is_tied:
+            choices.insert(0, ("", "Choisir"))
+            self.widget.attrs["required"] = True
+            self.help_text = "Les voix sont à égalité : appliquez les statuts, ou tirez au sort."
+        else:
+            self.initial = proposed.candidate.pk
+            self.help_text = "Proposé d’après l’ordre d’élection. Vous pouvez choisir une autre personne."
+        self.choices = choices
+
+
 class ProclaimElectionView(ConsoleFormView[AgendaItem]):
     """The form that proclaims the elections of the item in `?point=`, showing who joins and who leaves."""
 
@@ -84,8 +105,28 @@ class ProclaimElectionView(ConsoleFormView[AgendaItem]):
             labels |= {str(winner.pk): f"Autre date pour {winner}" for winner in winners}
         form = forms.Form(self.request.POST or None)
         for name, label in labels.items():
-            form.fields[name] = LastDayField(label, required=False, widget=forms.DateInput(format="%d/%m/%Y"))
+            widget = forms.DateInput({"type": "date"}, "%Y-%m-%d")
+            form.fields[name] = LastDayField(label, required=False, widget=widget)
         return form
+
+    @cached_property
+    def short_seats(self) -> list[ShortSeat]:
+        ready = self.votes.elections_to_proclaim
+        return [row for election in ready for row in SeatAssigner(election.resolution).get_short_seats()]
+
+    @cached_property
+    def seat_choices(self) -> forms.Form:
+        """Who takes each short term, in a field named after its seat's ID."""
+        form = forms.Form(self.request.POST or None, prefix="siege")
+        for short_seat in self.short_seats:
+            form.fields[str(short_seat.seat.pk)] = ShortSeatField(short_seat)
+        return form
+
+    def get_chosen_seats(self) -> dict[int, int]:
+        if self.seat_choices.errors:
+            raise BusinessRuleError("Les élus viennent de changer : rouvrez « Proclamer les élus ».")
+        choices = self.seat_choices.cleaned_data if self.seat_choices.is_bound else {}
+        return {int(seat_id): winner_id for seat_id, winner_id in choices.items() if winner_id}
 
     def get_context_data(self, **kwargs):
         groups = [
@@ -94,11 +135,14 @@ class ProclaimElectionView(ConsoleFormView[AgendaItem]):
         ]
         places = [place for _, group in groups for place in group]
         winners = {place.candidate.person for place in places}
-        terms = {str(place.term_end) for place in places}
+        short_seats = [row.seat for row in self.short_seats]
+        terms = {str(place.term_end) for place in places if place.seat not in short_seats}
         return super().get_context_data(**kwargs) | {
             "groups": groups,
             "places": places,
             "common_term": terms.pop() if len(terms) == 1 else "",
+            "seat_choices": self.seat_choices,
+            "choosing": {winner for row in self.short_seats for winner in row.winners},
             "outgoing": [place.outgoing for place in places if place.outgoing not in (None, *winners)],
             "open_seats": sum(election.open_seats for election in self.votes.elections_to_proclaim),
             "terms": self.terms,
@@ -109,11 +153,12 @@ class ProclaimElectionView(ConsoleFormView[AgendaItem]):
         if not ready:
             raise BusinessRuleError("Rien n’est à proclamer : c’est déjà fait, ou le vote n’est pas terminé.")
         if self.terms.errors:
-            raise BusinessRuleError("Saisissez le dernier jour du mandat sous la forme 31/12/2030.")
+            raise BusinessRuleError("Le dernier jour du mandat n’est pas une date valable.")
         dates = self.terms.cleaned_data if self.terms.is_bound else {}
         winners = [winner for election in ready for winner in election.elected]
         elections.proclaim_together(
             resolutions=[election.resolution for election in ready],
+            chosen_seats=self.get_chosen_seats(),
             term_ends={winner.pk: dates.get(str(winner.pk)) or dates.get(EVERYBODY) for winner in winners},
             user=self.request.user,
         )

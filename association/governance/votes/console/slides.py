@@ -77,6 +77,7 @@ class Slide:
     ballots: list[Ballot] = field(default_factory=list)
     verdict: str = ""
     is_adopted: bool = False
+    short_terms: list[str] = field(default_factory=list)
 
     @property
     def is_voting_open(self) -> bool:
@@ -93,8 +94,8 @@ class Slide:
 
     @property
     def notes(self) -> list[str]:
-        """Who counted paper ballots and who voted with a code, so that nobody can act in their name."""
-        notes: list[str] = []
+        """The short terms, then who counted paper ballots and who voted with a code, for all to check."""
+        notes = list(self.short_terms)
         if not any(ballot.running for ballot in self.ballots):
             notes += dict.fromkeys(filter(None, map(describe_paper_ballots, self.ballots)))
         if not self.is_voting_open and (names := get_voters_by_code(self.ballots)):
@@ -168,7 +169,15 @@ def _build_election_slide(votes: ItemVotes) -> Slide:
         else:
             panels += _get_candidate_panels(election)
     label = "Résultats" if ballots else "Candidatures"
-    return Slide("election", "Vote en cours" if running else label, votes.item.title, panels, ballots)
+    if running:
+        label = "Vote en cours"
+    short_terms = [_announce_short_terms(election) for election in votes.elections if election.short_terms]
+    return Slide("election", label, votes.item.title, panels, ballots, short_terms=short_terms)
+
+
+def _announce_short_terms(election: ResolutionStatus) -> str:
+    title = _get_title(election)
+    return f"{title}. {election.short_terms}" if title else election.short_terms
 
 
 def _get_title(election: ResolutionStatus) -> str:

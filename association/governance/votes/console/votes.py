@@ -27,6 +27,7 @@ from association.governance.votes.outgoing import get_outgoing_without_candidacy
 from association.governance.votes.posts import group_seats
 from association.governance.votes.result_wording import describe_ballot_result, describe_voting_method
 from association.governance.votes.rules.decisions import BallotOutcome
+from association.governance.votes.seat_terms import get_term_announcements
 from association.governance.votes.services.corrections import get_recount_error, get_revote_error
 from association.governance.votes.services.counting import get_chair_with_casting_vote
 from association.governance.votes.services.resolutions import get_unannounced_vote_error
@@ -46,10 +47,12 @@ class ResolutionStatus:
 
     Attributes:
         outgoing: Until the first round, the mandates of the outgoing members who do not stand.
+        short_terms: Until the proclamation, the announcement of the short terms.
     """
 
     resolution: Resolution
     outgoing: Sequence[Mandate] = ()
+    short_terms: str = ""
 
     @cached_property
     def ballots(self) -> list[Ballot]:
@@ -229,7 +232,11 @@ class ItemVotes:
         )
         resolutions = resolutions.select_related("college")
         outgoing = get_outgoing_without_candidacy(resolutions, self.item.meeting.day)
-        return [ResolutionStatus(resolution, outgoing.get(resolution.pk, ())) for resolution in resolutions]
+        short_terms = get_term_announcements(self.item.meeting, resolutions)
+        return [
+            ResolutionStatus(resolution, outgoing.get(resolution.pk, ()), short_terms.get(resolution.pk, ""))
+            for resolution in resolutions
+        ]
 
     @property
     def outgoing(self) -> list[Mandate]:

@@ -34,6 +34,7 @@ class OpenPost:
 
     Attributes:
         is_asked: Whether the person is outgoing, and nobody has said yet whether they stand again.
+        short_terms: The announcement of the post's short terms, or "".
     """
 
     election: Resolution
@@ -41,6 +42,7 @@ class OpenPost:
     nominee: Nominee | None
     candidate: Candidate | None
     is_asked: bool
+    short_terms: str
 
 
 def get_open_posts(participant: Participant, person: Person) -> list[OpenPost]:
@@ -75,7 +77,8 @@ def _get_open_posts(plan: ElectionPlan, person: Person) -> list[OpenPost]:
         nominee = next((row for row in nominees if row.person == person), None)
         if candidate or (nominee and can_hold_seat(post.seat, person)):
             is_asked = nominee in outgoing and not candidate and person.pk not in post.withdrawn_ids
-            open_posts.append(OpenPost(post.election, post, nominee, candidate, is_asked))
+            short_terms = plan.terms.announce(post.selected)
+            open_posts.append(OpenPost(post.election, post, nominee, candidate, is_asked, short_terms))
     return open_posts
 
 

@@ -35,6 +35,8 @@ from association.governance.votes.rules.tallies import (
     sum_tallies,
     tally_choices,
 )
+from association.governance.votes.rules.terms import rank_candidates
+from association.governance.votes.seat_terms import announce_short_terms
 from association.governance.votes.services.ballots import (
     get_attendees_since_opening,
     get_live_electors,
@@ -405,6 +407,11 @@ def _compute_election_result(ballot: Ballot, votes: Tally) -> dict[str, object]:
         "seated": [candidate.pk for candidate in elected],
         "chair": str(get_current_chair(ballot.resolution.item.meeting) or ""),
     }
+    if short_terms := announce_short_terms(ballot.resolution):
+        placed = {key: [candidate.pk for candidate in candidates_by_key[key]] for key in [*won, *tied]}
+        ranks = rank_candidates(cast, placed, seats=seats, method=method)
+        result["short_terms"] = short_terms
+        result["ranks"] = list(ranks.items())  # They decide the terms even if the figures are withheld.
     if method == ElectionMethod.PEOPLE:
         # The result lists the separate contests whenever the seats are not all open to every candidate.
         if contests != single_contest:

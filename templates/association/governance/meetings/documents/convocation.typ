@@ -119,6 +119,7 @@ ci-après. Ce lien donne aussi accès aux documents.
         ..if has-outgoing { (post.outgoing.join(linebreak(), default: []),) },
       )).flatten(),
     )
+    #for post in posts.filter(post => post.short_terms != "") { par[*#post.name.* #post.short_terms] }
   ]
 ]
 

@@ -38,6 +38,7 @@
   set par(leading: 0.45em, spacing: 0.6em)
   par(small(data.heading))
   par(strong(vote.text))
+  if vote.short_terms != "" { par(text(size: 8pt, vote.short_terms)) }
   let marks = scope(vote)
   if urn.college != "" { marks.push(urn.college) }
   if urn.weight > 1 or vote.boxes.len() > 1 { marks.push([Ce bulletin vaut *#urn.weight~voix*]) }

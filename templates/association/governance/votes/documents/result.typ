@@ -7,6 +7,7 @@
 #let number(value) = align(right)[#value]
 
 #lines(data.question)
+#if "short_terms" in data { par(data.short_terms) }
 #small[#data.about, #day(data.on). #if data.kind == "election" [Tour #data.round. ]#if data.secret [Scrutin secret.] else [Scrutin public.]]
 
 == #data.outcome

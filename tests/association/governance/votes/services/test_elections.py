@@ -42,8 +42,8 @@ def get_assignments(election):
 
 
 def get_term(election):
-    [term] = elections.get_default_terms(election).values()
-    return term
+    [row] = elections.preview_proclamation(election)
+    return row.term_end
 
 
 def test_winners_take_their_seats_from_the_outgoing_and_both_are_told(meeting, members):
@@ -88,7 +88,7 @@ def test_election_is_proclaimed_once_with_a_winner_and_no_round_in_progress(meet
     election = create_election(meeting, create_seats(1))
     candidate = stand(election, members[0])
     assert "rien à proclamer" in proclaim()
-    assert elections.get_default_terms(election) == {}
+    assert elections.preview_proclamation(election) == []
     update(candidate, elected=True)
     assert "avant le jour" in proclaim(term_ends={candidate.pk: today()})
     running = add_past_ballot(election, "open")
