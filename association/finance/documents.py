@@ -23,11 +23,10 @@ NON_COMMERCIAL_TERMS = PAYMENT_TERMS | {
     "PMD": "Pénalités de retard entre professionnels : sans objet.",
     "PMT": "Indemnité pour frais de recouvrement : sans objet.",
 }
-#: Cash has no means of its own: it is « Autre », with this reference.
-CASH_REFERENCE = "Espèces"
 MEANS_PHRASES: dict[str, str] = {
     Payment.Means.TRANSFER: " par virement",
     Payment.Means.CHEQUE: " par chèque",
+    Payment.Means.CASH: " en espèces",
     Payment.Means.CARD: " par carte bancaire",
     Payment.Means.HELLOASSO: " par carte bancaire",
 }
@@ -54,7 +53,7 @@ def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> byt
     data: dict = {
         "number": invoice.payment_reference,
         "issued_on": today() if invoice.is_imported else invoice.issued_on,
-        "due_on": invoice.deadline_for_customer,
+        "due_on": None if invoice.is_imported else invoice.due_on,
         "seller": invoice.seller,
         "siret": invoice.siret,
         "service_code": invoice.service_code,
@@ -97,7 +96,7 @@ def _get_prepayments(invoice: Invoice) -> list[Allocation]:
 
 def _describe_prepayment(share: Allocation) -> dict:
     payment = share.payment
-    means = " en espèces" if payment.reference == CASH_REFERENCE else MEANS_PHRASES.get(payment.means, "")
+    means = MEANS_PHRASES.get(payment.means, "")
     return {"text": f"{euros(share.amount)} payés{means}", "on": payment.received_on}
 
 

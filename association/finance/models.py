@@ -3,7 +3,7 @@
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
-from typing import Any, Self
+from typing import Any, Self, cast
 
 from django.core.exceptions import ValidationError
 from django.core.validators import RegexValidator
@@ -27,7 +27,7 @@ from association.people.models import Person
 from cms.core.account_field import account_field
 from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.fields import CleanedField
-from cms.core.french import round_to_cents
+from cms.core.french import format_count, french_date, round_to_cents
 from cms.core.modules import Module, ModuleFieldsMixin
 from cms.security.bank_details import BankDetailsAlertMixin
 
@@ -101,6 +101,7 @@ class Invoice(CustomerRecord):
     subject = models.CharField("objet", max_length=300)
     notes = models.TextField("précisions", blank=True)
     issued_on = models.DateField("date")
+    #: The date that it prints. Whether it is late depends on `deadline`.
     due_on = models.DateField("échéance", null=True)
     customer_address = models.TextField("adresse", blank=True)
     siret = models.CharField("n° SIRET", max_length=14, blank=True)
@@ -198,8 +199,18 @@ class Invoice(CustomerRecord):
 
     @property
     def deadline_for_customer(self) -> date | None:
-        """The due date, or None for an imported call, whose dates the import may have had to assume."""
-        return None if self.is_imported else self.due_on
+        """The deadline, or None for an imported call, whose dates the import may have had to assume."""
+        return None if self.is_imported else self.deadline
+
+    @property
+    def deadline_display(self) -> str:
+        """When an unpaid invoice is to be paid, as the words that follow « à payer »."""
+        if self.deadline:
+            return f"au plus tard le {french_date(self.deadline)}"
+        days = (cast(date, self.due_on) - self.issued_on).days
+        if not days:
+            return "dès son dépôt sur Chorus Pro"
+        return f"au plus tard {format_count(days, 'jour')} après son dépôt sur Chorus Pro"
 
     @property
     def status_for_customer(self) -> str:
@@ -267,6 +278,11 @@ class Invoice(CustomerRecord):
         return 0 < self.total <= self.credited
 
     @cached_property
+    def deadline(self) -> date | None:
+        """The last day to pay, or None until Chorus Pro has it. Without `with_balance()` it costs a query."""
+        return Invoice.objects.with_balance().values_list("deadline", flat=True).get(pk=self.pk)
+
+    @cached_property
     def state(self) -> str:
         """An `InvoiceState` value. It costs a query, unless `with_balance()` has annotated it."""
         return Invoice.objects.with_balance().values_list("state", flat=True).get(pk=self.pk)
@@ -316,6 +332,7 @@ class Payment(CustomerRecord):
     class Means(models.TextChoices):
         TRANSFER = "transfer", "Virement"
         CHEQUE = "cheque", "Chèque"
+        CASH = "cash", "Espèces"
         CARD = "card", "Carte bancaire"
         #: HelloAsso holds this money until its next payout, so no line of a statement is this payment.
         HELLOASSO = "helloasso", "Carte bancaire, par HelloAsso"
@@ -496,6 +513,7 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
     vat_number = models.CharField("n° de TVA", max_length=20, blank=True)
     customer_account = account_number_field("clients et adhérents", "411000")
     bank_account = account_number_field("banque", "512000")
+    cash_account = account_number_field("caisse", "530000")
     dues_account = account_number_field("cotisations", "756000")
     training_account = account_number_field("formations", "706000")
     other_account = account_number_field("autres produits", "708000")
@@ -518,6 +536,7 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
             [
                 "customer_account",
                 "bank_account",
+                "cash_account",
                 "dues_account",
                 "training_account",
                 "other_account",

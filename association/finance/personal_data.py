@@ -107,7 +107,10 @@ declare_retention(
     find_expired=lambda cutoff: BankLine.objects.filter(booked_on__lt=cutoff),
 )
 declare_no_personal_data(
-    "finance", FinanceSettings="how the network is paid", Checkout="an amount and record numbers"
+    "finance",
+    FinanceSettings="how the network is paid",
+    Checkout="an amount and record numbers",
+    FinancialYear="numbers of invoices, and dates",
 )
 privacy_sections.register(
     privacy_sections.PrivacySection(

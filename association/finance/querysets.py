@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any, Self, TypedDict, cast
 
 from django.db import models
 from django.db.models import Case, F, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
-from django.db.models.functions import Coalesce, Round
+from django.db.models.functions import Cast, Coalesce, Round
+from django.db.models.lookups import LessThan
 
 from association.finance.card.models import Checkout
 from association.finance.rules import InvoiceState, Series, Source
@@ -52,6 +53,33 @@ def sum_related(
     return round_sum(Coalesce(Subquery(sums, output_field=MONEY_FIELD), ZERO))
 
 
+def build_awaits_deposit(path: str = "") -> Q:
+    """Return the condition that a document is for a public body, and has no accepted deposit on Chorus Pro.
+
+    A customer without a record is known to be public by its SIRET. What was imported went its own way.
+    """
+    has_public_siret = Q((f"{path}siret__regex", f"^({'|'.join(PUBLIC_SIREN_PREFIXES)})"))
+    has_no_record = Q((f"{path}organisation", None))
+    is_public = Q((f"{path}organisation__sector", Organisation.Sector.PUBLIC))
+    is_imported = Q((f"{path}number__startswith", Series.IMPORTED))
+    return Q((f"{path}deposited_on", None)) & (is_public | (has_no_record & has_public_siret)) & ~is_imported
+
+
+def build_deadline(path: str = "") -> Case:
+    """Return an expression for the last day to pay an invoice, which is NULL while it awaits its deposit.
+
+    A public body can pay only what it has received on Chorus Pro. It gets the days that the invoice grants,
+    counted from the deposit that was not rejected.
+    """
+    due_on = F(f"{path}due_on")
+    delay = F(f"{path}deposited_on") - F(f"{path}issued_on")
+    return Case(
+        When(Q((f"{path}deposited_on__isnull", False)), then=Cast(due_on + delay, models.DateField())),
+        When(build_awaits_deposit(path), then=None),
+        default=due_on,
+    )
+
+
 def build_balance(model: type[models.Model], on: date | None, path: str = "") -> dict[str, Any]:
     """Return the annotations of `InvoiceQuerySet.with_balance()`. Each may refer to those before it.
 
@@ -62,8 +90,9 @@ def build_balance(model: type[models.Model], on: date | None, path: str = "") ->
     until = on or date.max
     is_invoice = Q((f"{path}corrected_invoice", None))
     balance = F(f"{path}total") - F("paid_sum") - F("credited_sum") - F("written_off_sum")
+    deadline = build_deadline(path)
     unpaid_state = Case(
-        When(Q((f"{path}due_on__lt", on or today())), then=Value(InvoiceState.LATE.value)),
+        When(LessThan(deadline, on or today()), then=Value(InvoiceState.LATE.value)),
         When(paid_sum__gt=0, then=Value(InvoiceState.PARTLY.value)),
         default=Value(InvoiceState.TO_PAY.value),
     )
@@ -76,6 +105,7 @@ def build_balance(model: type[models.Model], on: date | None, path: str = "") ->
             model, "write_offs", "amount", path, reversed_on=None, written_off_on__lte=until
         ),
         "outstanding_sum": Case(When(is_invoice, then=round_sum(balance)), default=ZERO),
+        "deadline": Coalesce(deadline, Case(When(outstanding_sum__lte=0, then=F(f"{path}due_on")))),
         "state": Case(
             When(~is_invoice, then=Value(InvoiceState.CREDIT_NOTE.value)),
             When(outstanding_sum__gt=0, then=unpaid_state),
@@ -91,6 +121,7 @@ class Balance(TypedDict):
     credited_sum: Decimal
     written_off_sum: Decimal
     outstanding_sum: Decimal
+    deadline: date | None
     state: str
 
 
@@ -115,9 +146,10 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
         return self if user.has_perm(WHOLE_LEDGER_PERMISSION) else self.filter(source=Source.TRAINING)
 
     def with_balance(self, on: date | None = None) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
-        """Annotate `paid_sum`, `credited_sum`, `written_off_sum`, `outstanding_sum` and `state`.
+        """Annotate `paid_sum`, `credited_sum`, `written_off_sum`, `outstanding_sum`, `deadline` and `state`.
 
-        An invoice is overdue from the day after its due date.
+        An invoice is overdue from the day after its deadline: see `build_deadline()`. One that was settled
+        without a deposit has the date that it prints.
 
         Args:
             on: Leave out the payments and write-offs after this day. Credit notes count whatever their date,
@@ -149,7 +181,8 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
 
     def late(self, on: date | None = None) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return the invoices whose `state` is LATE. Filtering on it would repeat seven subqueries."""
-        return self.filter(due_on__lt=on or today()).with_balance(on).filter(outstanding_sum__gt=Decimal(0))
+        past_deadline = self.filter(LessThan(build_deadline(), on or today()))
+        return past_deadline.with_balance(on).filter(outstanding_sum__gt=Decimal(0))
 
     def disputed(self) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return the invoices that are unpaid because the holder of a card has disputed their payment."""
@@ -162,14 +195,9 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
     def to_deposit(self) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return what public bodies, which accept invoices only there, await on Chorus Pro.
 
-        These are their unpaid invoices, and the credit notes of an invoice that is or will be there. A
-        customer without a record is known to be public by its SIRET.
+        These are their unpaid invoices, and the credit notes of an invoice that is or will be there.
         """
-        is_public = Q(organisation=None, siret__regex=f"^({'|'.join(PUBLIC_SIREN_PREFIXES)})")
-        public = self.filter(
-            is_public | Q(organisation__sector=Organisation.Sector.PUBLIC), deposited_on=None
-        )
-        rows = public.exclude(number__startswith=Series.IMPORTED).with_balance()
+        rows = self.filter(build_awaits_deposit()).with_balance()
         unpaid = rows.filter(outstanding_sum__gt=Decimal(0)).order_by().values("pk")
         is_credited = Q(corrected_invoice__deposited_on__isnull=False) | Q(corrected_invoice__in=unpaid)
         return rows.filter(Q(outstanding_sum__gt=0) | is_credited)
@@ -218,8 +246,8 @@ class PaymentQuerySet(CustomerRecordQuerySet):
         return self.filter(allocations__invoice=invoice).exclude(pk__in=others)
 
     def banked(self) -> Self:
-        """Leave out what went through HelloAsso, which statements only show as payouts."""
-        return self.exclude(means=self.model.Means.HELLOASSO)
+        """Leave out cash and what went through HelloAsso, which statements only show in bulk."""
+        return self.exclude(means__in=(self.model.Means.HELLOASSO, self.model.Means.CASH))
 
     def with_credit(self) -> Self:
         """Annotate `credit_sum`, the part of each payment that is neither allocated nor refunded."""

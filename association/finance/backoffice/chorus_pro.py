@@ -194,6 +194,7 @@ class RecordRejectionView(InvoiceTransition):
     success_message = "le rejet est enregistré."
     consequences = [
         "Le document revient dans la liste à déposer sur Chorus Pro, avec le motif du rejet.",
+        "Il n’est ni en retard ni relancé : son délai de paiement repartira du prochain dépôt.",
         "Aucun e-mail n’est envoyé. Un adhérent voit le rejet et son motif sur sa page. Pour une cotisation, "
         "la liste propose ensuite de lui demander les bonnes références.",
     ]

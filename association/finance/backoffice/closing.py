@@ -84,7 +84,7 @@ class ClosingView(YearMixin, ReportView):
 
     def build_debtor_sections(self) -> list[TableSection]:
         ages = []
-        for age in (*closing.AGES.values(), closing.OLDEST, closing.OWED_REFUND, closing.CREDIT):
+        for age in closing.ALL_AGES:
             amounts = [item.amount for item in self.items if item.age == age]
             if amounts:
                 ages.append([age, euros(sum(amounts))])

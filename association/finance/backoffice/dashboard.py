@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 def overdue_invoices(user: User) -> dashboard.DashboardPanel:
     return dashboard.build_panel(
         "Cotisations et factures en retard",
-        Invoice.objects.for_staff(user).late().order_by("due_on", "pk"),
+        Invoice.objects.for_staff(user).late().order_by("deadline", "pk"),
         reverse("invoice:index", query={"state": InvoiceState.LATE}),
         describe=lambda invoice: f"{invoice.customer_name}, {euros(invoice.outstanding)}",
     )

@@ -8,6 +8,7 @@ from django.db.models import Model
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
+from django.utils.text import capfirst
 from django.views.generic import View
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
@@ -66,6 +67,16 @@ class InvoicePdfView(PermissionCheckedMixin, View):
 
 def link_to_former_file(former: InvoiceFile, invoice: Invoice) -> str:
     return link("Ancien PDF", reverse("invoice:pdf", args=[invoice.pk], query={"version": former.pk}))
+
+
+def describe_deadline(invoice: Invoice) -> str:
+    """Return the last day to pay, and the date that the document prints if Chorus Pro has moved it."""
+    if invoice.due_on is None:
+        return ""
+    printed = french_date(invoice.due_on)
+    if invoice.deadline == invoice.due_on:
+        return printed
+    return f"{capfirst(invoice.deadline_display)} (le document indique le {printed})"
 
 
 class InvoiceInspectView(RecordInspectView):
@@ -153,7 +164,7 @@ class InvoiceInspectView(RecordInspectView):
             *former_files,
             ("Objet", lambda _: subject),
             "issued_on",
-            "due_on",
+            ("Échéance", describe_deadline),
             ("Reste dû", lambda _: outstanding),
             "reminded_on",
             "deposited_on",
@@ -275,7 +286,7 @@ class InvoiceViewSet(RecordViewSet):
         "number",
         Column("customer_name", label="Au nom de", sort_key="customer_name"),
         Column("subject", label="Objet", classname="bo-wide"),
-        AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),
+        AbsoluteDateColumn("deadline", label="Échéance", sort_key="deadline", classname="bo-wide"),
         EuroColumn("total", label="Montant", accessor=lambda row: row.sign(row.total), sort_key="total"),
         EuroColumn(
             "outstanding",
@@ -307,7 +318,7 @@ class InvoiceViewSet(RecordViewSet):
         ("Montant", lambda invoice: invoice.sign(invoice.total)),
         ("Payé", "paid"),
         ("Reste dû", "outstanding"),
-        ("Échéance", "due_on"),
+        ("Échéance", "deadline"),
         ("Dernière relance", "reminded_on"),
         ("Dépôt sur Chorus Pro", "deposited_on"),
         ("Statut", "status_display"),

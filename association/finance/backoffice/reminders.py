@@ -7,11 +7,12 @@ from django.utils.functional import cached_property
 from django.utils.text import capfirst
 from wagtail.admin.utils import get_valid_next_url_from_request
 
-from association.finance.models import Invoice
+from association.finance.models import BankLine, Invoice
 from association.finance.rules import Source
 from association.finance.services import reminders
 from association.finance.services.reminders import Reminder
 from association.finance.services.sending import check_payment_instructions
+from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.bulk import SELECTION_PARAM, filter_selected
 from cms.core.errors import get_refusal
@@ -44,7 +45,7 @@ class BaseReminderView(ActionView):
     def reminders(self) -> list[Reminder]:
         late = Invoice.objects.for_staff(self.request.user).late()
         debtors = {invoice.customer_key for invoice in self.filter_requested(late)}
-        late = late.select_related("organisation", "person").order_by("customer_name", "due_on", "pk")
+        late = late.select_related("organisation", "person").order_by("customer_name", "deadline", "pk")
         return reminders.prepare_reminders([invoice for invoice in late if invoice.customer_key in debtors])
 
     def get_form(self, form_class=None):
@@ -66,6 +67,12 @@ class BaseReminderView(ActionView):
             "ticked": key in self.request.POST.getlist("invoices") if is_posted else not reminder.doubt,
         }
 
+    def link_to_pending_credits(self) -> str:
+        """Return the number of credits to reconcile, as a link, or "" if there is none."""
+        count = BankLine.objects.credits().pending().count()
+        text = f"{format_count(count, 'encaissement')} à rapprocher"
+        return link_if_allowed(reverse("bankline:reconciliation"), text) if count else ""
+
     def get_context_data(self, **kwargs):
         possible = [reminder for reminder in self.reminders if not reminder.refusal]
         groups = {
@@ -81,6 +88,7 @@ class BaseReminderView(ActionView):
                 if group
             ],
             "can_remind": bool(possible),
+            "pending_credits": self.link_to_pending_credits(),
             "missing_prerequisite": get_refusal(check_payment_instructions),
         }
 

@@ -23,6 +23,7 @@ from association.finance.bank.rules import (
     UninvoicedDebt,
     get_total,
     get_words,
+    is_cash_deposit,
 )
 from association.finance.bank.upload import StatementUploadView
 from association.finance.journal.posting import get_booking_date
@@ -114,9 +115,11 @@ class Row:
     @property
     def choices(self) -> list[tuple[str, str]]:
         if payout := self.match.payout:
-            return [
-                (PAYOUT, f"Versement de HelloAsso : {euros(payout)} de paiements par carte déjà enregistrés")
-            ]
+            if is_cash_deposit(self.line.label):
+                text = f"Versement d’espèces : {euros(payout)} de paiements déjà enregistrés en caisse"
+            else:
+                text = f"Versement de HelloAsso : {euros(payout)} de paiements par carte déjà enregistrés"
+            return [(PAYOUT, text)]
         return [(get_choice_value(group), self._describe(group)) for group in self.match.suggestions]
 
     def get_fee(self, suggestion: Suggestion) -> Decimal:
@@ -307,7 +310,8 @@ def describe_outcome(line: BankLine) -> str:
     if line.payments.all():
         return display_value(line.payments)
     if line.payout:
-        return f"Versement de HelloAsso : {euros(line.payout)}"
+        origin = "d’espèces" if line.is_cash_payout else "de HelloAsso"
+        return f"Versement {origin} : {euros(line.payout)}"
     if line.state == BankLineState.IGNORED:
         return line.status_display
     if line.fee == -line.amount:

@@ -62,8 +62,9 @@ class BankLine(models.Model):
     #: What the bank kept: all or part of a debit, or what is missing from a credit. It is negative on a
     #: return that is net of its charges.
     fee = models.DecimalField("frais", max_digits=11, decimal_places=2, default=0)
-    #: The part of a credit that HelloAsso pays out for card payments, which are already recorded.
-    payout = models.DecimalField("versement de HelloAsso", max_digits=11, decimal_places=2, default=0)
+    #: The part of a credit that brings payments already recorded: cards that HelloAsso pays out, or cash.
+    payout = models.DecimalField("versement", max_digits=11, decimal_places=2, default=0)
+    is_cash_payout = models.BooleanField("versement d’espèces", default=False)
     #: On a return of money that no payment had recorded. Other returns are linked to their payments.
     returned_line = models.ForeignKey(
         "self", models.CASCADE, null=True, related_name="returns", verbose_name="encaissement annulé"

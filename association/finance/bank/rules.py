@@ -33,6 +33,8 @@ BARE_NUMBER_PATTERN = re.compile(r"(?<!\d)(20\d\d)\W?(\d{4,5})(?!\d)")
 MEANS_PATTERNS = {"transfer": r"\bvir(t|ement)?s?\b", "cheque": r"chq|\bcheq"}
 #: A payout of HelloAsso may come in the name of its payment institution.
 PAYOUT_PATTERN = re.compile(r"hello\W?asso|\bstripe\b|lemon\W?way", re.IGNORECASE)
+#: Cash that is paid in at a counter or a machine, in a label without accents.
+CASH_PATTERN = re.compile(r"\bespeces?\b|\b(vrst|verst?|versement|depot|remise) (esp|gab|dab|automate)\b")
 ABBREVIATIONS = {
     "centre hospitalier universitaire": "chu",
     "centre hospitalier": "ch",
@@ -140,6 +142,12 @@ def get_means(label: str) -> str:
     return ""
 
 
+def is_cash_deposit(label: str) -> bool:
+    """Return whether a label announces the network's own cash. One that quotes an invoice is a customer's."""
+    is_cash = CASH_PATTERN.search(" ".join(tokenize_text(label)))
+    return bool(is_cash) and not get_means(label) and not find_invoice_numbers(label)
+
+
 def get_words(text: str) -> frozenset[str]:
     """Return the words of a name or a label, without case or accents, and abbreviated as banks do."""
     text = f" {' '.join(tokenize_text(text))} "
@@ -240,7 +248,7 @@ class Match:
         has_number: Whether the label quotes an invoice. A name and an amount alone prove nothing: a member
             also sends grants and refunds, and dues are round sums.
         is_contested: Whether a return that nobody has handled may undo this credit.
-        payout: The euros of card payments that this credit may pay out. There is then no suggestion.
+        payout: The euros of cards or cash that this credit may bring in. There is then no suggestion.
     """
 
     suggestions: list[Suggestion]

@@ -217,20 +217,23 @@ def reconcile(
 
 
 def get_payout(line: BankLine) -> Decimal:
-    """Return the euros of card payments that a line pays out, or 0 if it is not a credit from HelloAsso.
+    """Return the euros of recorded payments that a payout of HelloAsso or a deposit of cash brings, or 0.
 
-    They are at most what HelloAsso held on that day: the card payments, less refunds, chargebacks and earlier
-    payouts. What a later payout has already taken of that sum is not paid out twice. The rest of the line
-    comes from the network's other HelloAsso forms.
+    They are at most what HelloAsso or the till held on that day: the payments, less refunds, chargebacks and
+    earlier payouts. What a later payout has already taken of that sum is not paid out twice. The rest of the
+    line comes from outside the ledger, such as the network's other HelloAsso forms.
     """
-    if line.amount < 0 or not rules.PAYOUT_PATTERN.search(line.label):
+    is_cash = rules.is_cash_deposit(line.label)
+    if line.amount < 0 or not (is_cash or rules.PAYOUT_PATTERN.search(line.label)):
         return ZERO_EUROS
-    moves = JournalLine.objects.filter(role="card").exclude(entry__journal=Journal.HISTORY)
+    role = "cash" if is_cash else "card"
+    moves = JournalLine.objects.filter(role=role).exclude(entry__journal=Journal.HISTORY)
     amounts = moves.values_list("amount", flat=True)
     held = sum(amounts.filter(entry__dated_on__lte=line.booked_on), ZERO_EUROS)
     # A later refund does not count: it may come after the money has left HelloAsso.
     received = amounts.filter(entry__dated_on__gt=line.booked_on, entry__reversed_entry=None, amount__gt=0)
-    paid_out = BankLine.objects.filter(booked_on__gt=line.booked_on).values_list("payout", flat=True)
+    later_lines = BankLine.objects.filter(booked_on__gt=line.booked_on, is_cash_payout=is_cash)
+    paid_out = later_lines.values_list("payout", flat=True)
     still_held = held + sum(received) - sum(paid_out)
     payout = min(held, still_held, line.remainder)
     return max(payout, ZERO_EUROS)
@@ -238,19 +241,25 @@ def get_payout(line: BankLine) -> Decimal:
 
 @transaction.atomic
 def reconcile_payout(*, line: BankLine, user: User | None = None) -> None:
-    """Move a payout of HelloAsso from the account of cards to that of the bank. No payment is recorded.
+    """Move a payout from the account of cards, or of cash, to that of the bank. No payment is recorded.
 
     Raises:
-        BusinessRuleError: The line is not pending or is in the future, or HelloAsso held nothing.
+        BusinessRuleError: The line is not pending or is in the future, or that account held nothing.
     """
     line = _lock_pending(line)
     check_not_future(line.booked_on)
     posting.lock_journal()
     amount = get_payout(line)
     if not amount:
-        raise BusinessRuleError("Aucun paiement par carte n’attendait de versement à cette date.")
-    BankLine.objects.filter(pk=line.pk).update(payout=F("payout") + amount)
-    _post(line, "Versement de HelloAsso", {"bank": amount, "card": -amount})
+        raise BusinessRuleError(
+            "Aucun paiement par carte ou en espèces n’attendait de versement à cette date."
+        )
+    is_cash = rules.is_cash_deposit(line.label)
+    BankLine.objects.filter(pk=line.pk).update(payout=F("payout") + amount, is_cash_payout=is_cash)
+    if is_cash:
+        _post(line, "Versement d’espèces", {"bank": amount, "cash": -amount})
+    else:
+        _post(line, "Versement de HelloAsso", {"bank": amount, "card": -amount})
     audit.record(line, "finance.reconcile", user=user)
 
 
@@ -383,7 +392,9 @@ def ignore_line(*, line: BankLine, user: User | None = None) -> None:
 @transaction.atomic
 def reopen_line(*, line: BankLine, user: User | None = None) -> None:
     """Make a line pending again, and reverse its fees. Its payments stay recorded, or stay cancelled."""
-    BankLine.objects.filter(pk=line.pk).update(is_ignored=False, fee=0, payout=0, returned_line=None)
+    BankLine.objects.filter(pk=line.pk).update(
+        is_ignored=False, fee=0, payout=0, is_cash_payout=False, returned_line=None
+    )
     line.payments.clear()
     entries = JournalEntry.objects.filter(reference=_get_reference(line)).standing()
     moves = JournalLine.objects.filter(entry__in=entries, role="deposit").values_list("amount", flat=True)

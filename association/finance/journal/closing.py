@@ -12,6 +12,7 @@ from django.db.models import Sum
 
 from association.finance.journal.models import FinancialYear, JournalEntry, JournalExport, JournalLine
 from association.finance.journal.posting import lock_journal
+from association.finance.models import Invoice
 from association.finance.querysets import round_sum
 from cms.core import audit
 from cms.core.dated import today
@@ -23,9 +24,11 @@ if TYPE_CHECKING:
 
 #: The ages of a debt, by the largest number of days that it may be overdue.
 AGES = {0: "Non échu", 30: "1 à 30 jours", 90: "31 à 90 jours", 365: "91 jours à 1 an"}
+AWAITS_DEPOSIT = "À déposer sur Chorus Pro"
 OLDEST = "Plus d’un an"
 OWED_REFUND = "Remboursement à récupérer"
 CREDIT = "Trop-perçu ou avance"
+ALL_AGES = (AWAITS_DEPOSIT, *AGES.values(), OLDEST, OWED_REFUND, CREDIT)
 
 
 @dataclass(frozen=True)
@@ -46,17 +49,41 @@ def get_open_items(on: date) -> list[OpenItem]:
     columns = ("customer_name", "customer_code", "item", "due_on")
     sums = lines.values(*columns).annotate(balance=round_sum(Sum("amount"))).exclude(balance=0)
     rows = sums.order_by("customer_name", "item").values_list(*columns, "balance")
-    return [
-        OpenItem(name, code, number, due_on, _get_age(due_on, balance, on), round_to_cents(balance))
-        for name, code, number, due_on, balance in rows
-    ]
+    moved_deadlines = _get_closing_deadlines(on)
+    if moved_deadlines is None:
+        moved_deadlines = _get_moved_deadlines(on)
+    items = []
+    for name, code, number, due_on, balance in rows:
+        deadline = moved_deadlines.get(number, due_on)
+        if balance < 0:
+            age = CREDIT
+        elif due_on is None:
+            age = OWED_REFUND
+        else:
+            age = _get_age(deadline, on)
+        items.append(OpenItem(name, code, number, deadline, age, round_to_cents(balance)))
+    return items
 
 
-def _get_age(due_on: date | None, balance: Decimal, on: date) -> str:
-    if balance < 0:
-        return CREDIT
+def _get_moved_deadlines(on: date) -> dict[str, date | None]:
+    """Return, by number, the deadlines that differ from the printed date, of the invoices issued by a day."""
+    invoices = Invoice.objects.filter(issued_on__lte=on).with_balance().order_by()
+    rows = invoices.values_list("number", "due_on", "deadline")
+    return {number: deadline for number, due_on, deadline in rows if deadline != due_on}
+
+
+def _get_closing_deadlines(on: date) -> dict[str, date | None] | None:
+    """Return `_get_moved_deadlines()` as it was when a day's year was closed, or None if the year is open."""
+    closed = FinancialYear.objects.filter(year__gte=on.year).exclude(closed_on=None).order_by("year").first()
+    if closed is None:
+        return None
+    days = closed.moved_deadlines
+    return {number: date.fromisoformat(day) if day else None for number, day in days.items()}
+
+
+def _get_age(due_on: date | None, on: date) -> str:
     if due_on is None:
-        return OWED_REFUND
+        return AWAITS_DEPOSIT
     days_overdue = (on - due_on).days
     for max_days, age in AGES.items():
         if days_overdue <= max_days:
@@ -117,7 +144,8 @@ def close_year(*, year: int, user: User | None = None) -> FinancialYear:
     """
     lock_journal()
     check_closable(year)
-    closed, _ = FinancialYear.objects.update_or_create(year=year, defaults={"closed_on": today()})
+    values = {"closed_on": today(), "moved_deadlines": _get_moved_deadlines(date(year, 12, 31))}
+    closed, _ = FinancialYear.objects.update_or_create(year=year, defaults=values)
     audit.record(closed, "finance.close_year", user=user)
     return closed
 

@@ -6,6 +6,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Self
 
+from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
 from django.db.models import Max, Q
 
@@ -119,6 +120,9 @@ class FinancialYear(models.Model):
 
     year = models.PositiveSmallIntegerField("année", unique=True)
     closed_on = models.DateField("clôturé le", null=True)
+    #: By number of invoice, the deadlines that Chorus Pro had moved (a date) or suspended (null) at the
+    #: closing. A later deposit or rejection does not change the aged balance of a closed year.
+    moved_deadlines = models.JSONField("échéances reportées", default=dict, encoder=DjangoJSONEncoder)
 
     class Meta:
         verbose_name = "exercice"

@@ -18,6 +18,8 @@ from cms.core.french import ZERO_EUROS
 
 #: A payment is posted to the bank, or to the account of deposits if it is only part of a statement's line.
 CASH_ROLES = ("bank", "deposit")
+#: The accounts on which some means of payment wait until their money is taken to the bank.
+HOLDING_ROLES: dict[str, str] = {Payment.Means.HELLOASSO: "card", Payment.Means.CASH: "cash"}
 
 
 def lock_journal() -> None:
@@ -132,7 +134,7 @@ def post_invoice(invoice: Invoice, income_year: int | None = None) -> None:
 def post_payment(payment: Payment, is_history: bool = False, cash_role: str = "bank") -> None:
     """Post a new payment, with one line for each invoice that it settles, or a refund."""
     shares = {row.invoice: -row.amount for row in payment.allocations.select_related("invoice")}
-    role = "card" if payment.means == Payment.Means.HELLOASSO else cash_role
+    role = HOLDING_ROLES.get(payment.means, cash_role)
     lines = _lines({role: payment.signed_amount})
     lines += _spread_lines(payment, shares, -payment.signed_amount)
     journal = Journal.HISTORY if is_history else Journal.BANK

@@ -328,8 +328,8 @@ def lock_invoices(invoices: Iterable[Invoice]) -> list[Invoice]:
     """Lock invoices until the transaction ends, and return them with their balance, earliest due first."""
     rows = Invoice.objects.filter(pk__in=[invoice.pk for invoice in invoices])
     list(rows.select_for_update(of=("self",)).order_by("pk").values_list("pk"))
-    # The state would double the query, and few callers read it.
-    sums = {name: value for name, value in build_balance(Invoice, None).items() if name != "state"}
+    # The state and the deadline would double the query, and few callers read them.
+    sums = {name: value for name, value in build_balance(Invoice, None).items() if name.endswith("_sum")}
     return list(rows.annotate(**sums).order_by("due_on", "pk"))
 
 

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -20,7 +22,7 @@ from association.organisations.models import Organisation
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, get_refusal
-from cms.core.french import format_count
+from cms.core.french import euros, format_count
 from cms.reminders import can_remind
 
 if TYPE_CHECKING:
@@ -52,20 +54,15 @@ class Reminder:
 
 
 def prepare_reminders(invoices: Sequence[Invoice]) -> list[Reminder]:
-    """Describe overdue invoices with what Chorus Pro, the bank and the customer's account know of them."""
+    """Describe overdue invoices, loaded by `with_balance()`, with what the bank and the ledger know."""
     settings = FinanceSettings.current()
-    to_deposit = set(Invoice.objects.to_deposit().values_list("pk", flat=True))
-    transfer_days = _get_pending_transfer_days()
+    bank_doubts = _get_bank_doubts(invoices)
     in_credit = {payment.customer_key for payment in Payment.objects.unallocated()}
     reminders = []
     for invoice, email in zip(invoices, get_invoice_emails(invoices), strict=True):
         doubts = []
-        if day := transfer_days.get(invoice.pk):
-            doubts.append(f"Un paiement du {day:%d/%m/%Y} attend dans le rapprochement bancaire.")
-        if invoice.pk in to_deposit and invoice.rejected_on:
-            doubts.append(f"Rejet sur Chorus Pro : « {invoice.rejection_reason} ».")
-        elif invoice.pk in to_deposit:
-            doubts.append("Pas encore de dépôt sur Chorus Pro.")
+        if invoice.pk in bank_doubts:
+            doubts.append(bank_doubts[invoice.pk])
         if invoice.is_imported:
             doubts.append(IMPORTED_PUBLIC_DOUBT if _is_public(invoice) else IMPORTED_DOUBT)
         if invoice.customer_key in in_credit:
@@ -80,14 +77,39 @@ def _is_public(invoice: Invoice) -> bool:
     return invoice.organisation is not None and invoice.organisation.sector == Organisation.Sector.PUBLIC
 
 
-def _get_pending_transfer_days() -> dict[int, date]:
-    """Return, by primary key of invoice, the day of a credit that is not reconciled and probably pays it."""
+def _get_bank_doubts(invoices: Sequence[Invoice]) -> dict[int, str]:
+    """Return, by primary key of invoice, a sentence about a credit that is not reconciled and may pay it."""
     lines = list(BankLine.objects.credits().pending().order_by("booked_on", "pk"))
-    days = {}
+    by_amount = _index_by_payable_amount(invoices) if lines else {}
+    named = {}
+    unnamed = {}
     for line, match in zip(lines, match_lines(lines), strict=True):
-        for candidate in _get_likely_invoices(line, match):
-            days[candidate.pk] = line.booked_on
-    return days
+        day = f"{line.booked_on:%d/%m/%Y}"
+        likely = _get_likely_invoices(line, match)
+        for candidate in likely:
+            named[candidate.pk] = f"Un paiement du {day} attend dans le rapprochement bancaire."
+        if likely or match.is_exact or match.payout:
+            continue
+        for invoice in by_amount.get(line.remainder, ()):
+            if invoice.issued_on <= line.booked_on:
+                unnamed[invoice.pk] = (
+                    f"Un encaissement de {euros(line.remainder)} du {day}, dont le payeur est inconnu, "
+                    "attend dans le rapprochement bancaire."
+                )
+    return unnamed | named
+
+
+def _index_by_payable_amount(invoices: Sequence[Invoice]) -> dict[Decimal, list[Invoice]]:
+    """Return the invoices that each amount would settle: one alone, or all those of a customer."""
+    by_amount = defaultdict(list)
+    by_customer = defaultdict(list)
+    for invoice in invoices:
+        by_amount[invoice.outstanding].append(invoice)
+        by_customer[invoice.customer_key].append(invoice)
+    for debts in by_customer.values():
+        if len(debts) > 1:
+            by_amount[sum(invoice.outstanding for invoice in debts)] += debts
+    return by_amount
 
 
 def _get_likely_invoices(line: BankLine, match: bank_rules.Match) -> list[bank_rules.Candidate]:
@@ -122,7 +144,7 @@ def send_reminders(*, invoices: Iterable[Invoice], on: date | None = None, user:
     check_payment_instructions()
     keys = [invoice.pk for invoice in lock_invoices(invoices)]
     rows = Invoice.objects.with_balance(on).filter(pk__in=keys).select_related("organisation", "person")
-    locked = list(rows.order_by("due_on", "pk"))
+    locked = list(rows.order_by("deadline", "pk"))
     by_debtor: dict[tuple, list[Invoice]] = {}
     for invoice, email in zip(locked, get_invoice_emails(locked), strict=True):
         check_late(invoice)
@@ -142,7 +164,7 @@ def send_reminders(*, invoices: Iterable[Invoice], on: date | None = None, user:
 def get_invoices_to_remind() -> list[Invoice]:
     """Return the overdue invoices that have had no recent reminder, the oldest first."""
     settings = FinanceSettings.current()
-    late = Invoice.objects.late().order_by("due_on", "pk")
+    late = Invoice.objects.late().order_by("deadline", "pk")
     return [invoice for invoice in late if not get_refusal(_check_delay, invoice, today(), settings)]
 
 

@@ -26,6 +26,7 @@ def get_sample_context(*, days_left: int) -> dict[str, object]:
         due_on=today() + timedelta(days=days_left),
     )
     invoice.outstanding_sum = amount
+    invoice.deadline = invoice.due_on
     return {
         "invoice": invoice,
         "name": SAMPLE_NAME,

@@ -54,7 +54,8 @@ PAYMENT_METHOD_SYNONYMS = {
     **dict.fromkeys(("virt", "vrt", "mandat", "mandat administratif"), Payment.Means.TRANSFER),
     **dict.fromkeys(("chq", "ch", "cq"), Payment.Means.CHEQUE),
     **dict.fromkeys(("CB", "carte"), Payment.Means.CARD),
-    **dict.fromkeys(("espèces", "liquide", "prélèvement"), Payment.Means.OTHER),
+    "liquide": Payment.Means.CASH,
+    "prélèvement": Payment.Means.OTHER,
 }
 #: These patterns are matched against folded text, in which punctuation is a space.
 FULL_DATE_PATTERN = re.compile(r"(?<!\d)(?:\d\d? \d\d? 20\d\d|20\d\d \d\d \d\d)(?!\d)")
@@ -310,7 +311,13 @@ def get_balances(effects: Iterable[ImportEffect]) -> dict[int, str]:
 def get_account(due: Due) -> DueAccount:
     written_off = due.net_amount - due.paid - due.outstanding
     return DueAccount(
-        due.net_amount, due.paid, due.called_on, due.due_on, written_off, bool(due.reduction_reason)
+        due.net_amount,
+        due.paid,
+        due.called_on,
+        due.due_on,
+        written_off,
+        bool(due.reduction_reason),
+        due.deadline,
     )
 
 

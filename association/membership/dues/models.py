@@ -152,6 +152,7 @@ class Due(models.Model):
     outstanding_sum: Decimal
     called_on: date | None
     due_on: date | None
+    deadline: date | None
     state: str
 
     objects = DueQuerySet.as_manager()

@@ -219,6 +219,7 @@ class DueAccount:
         amount: Euros after reductions.
         written_off: Euros that are no longer expected.
         is_reduced: Whether staff have reduced the amount.
+        deadline: The last day to pay, which exports give. A deposit on Chorus Pro moves it past `due_on`.
     """
 
     amount: Decimal
@@ -227,6 +228,7 @@ class DueAccount:
     due_on: date | None = None
     written_off: Decimal = ZERO_EUROS
     is_reduced: bool = False
+    deadline: date | None = None
 
 
 @dataclass(frozen=True)
@@ -308,9 +310,10 @@ def _set_call(
     result: DueImportResult, present: DueAccount | None, imported: ImportedDue, payment_days: int, today: date
 ) -> None:
     recorded = present or DueAccount(result.amount)
+    recorded_due_on = recorded.deadline if imported.due_on == recorded.deadline else recorded.due_on
     for imported_date, recorded_date, message in (
         (imported.called_on, recorded.called_on, "L’appel est enregistré au"),
-        (imported.due_on, recorded.due_on, "L’échéance est enregistrée au"),
+        (imported.due_on, recorded_due_on, "L’échéance est enregistrée au"),
     ):
         if imported_date and recorded_date and imported_date != recorded_date:
             result.errors.append(f"{message} {recorded_date:%d/%m/%Y}.")

@@ -48,7 +48,7 @@ def _get_unpaid_invoices() -> QuerySet[Invoice]:
 
 
 def remind_debtors(drill: Drill) -> None:
-    for invoice in _get_unpaid_invoices().filter(due_on__lt=drill.today)[:3]:
+    for invoice in Invoice.objects.late().order_by("pk")[:3]:
         take_step(drill, remind_debtor, invoice)
 
 

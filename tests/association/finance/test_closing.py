@@ -11,6 +11,7 @@ from association.finance.backoffice.closing import ClosingView
 from association.finance.journal import closing
 from association.finance.journal.models import FinancialYear, JournalEntry, JournalLine
 from association.finance.models import Payment
+from association.finance.services.chorus_pro import record_deposit, record_rejection
 from association.finance.services.invoices import issue_credit_note, write_off
 from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
@@ -18,6 +19,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import euros
 from tests.association.finance.factories import make_invoice, pay, read_fec
+from tests.factories import OrganisationFactory
 
 pytestmark = pytest.mark.django_db
 YEAR = 2024
@@ -49,6 +51,23 @@ def test_debtors_are_as_they_stood_on_the_day():
         (-5, "Trop-perçu ou avance"),
     ]
     assert get_balance("411000", LAST_DAY) == 105
+
+
+def test_age_of_a_public_debt_runs_from_its_deposit_and_is_kept_by_the_closing():
+    hospital = OrganisationFactory(sector="public")
+    deposited, waiting = (make_invoice(organisation=hospital, on=JUNE, due_on=JUNE) for _ in range(2))
+    record_deposit(invoices=[deposited], deposited_on=date(YEAR, 12, 20))
+
+    def get_ages(on):
+        return [(item.due_on, item.age) for item in closing.get_open_items(on)]
+
+    at_year_end = [(date(YEAR, 12, 20), "1 à 30 jours"), (None, "À déposer sur Chorus Pro")]
+    assert get_ages(LAST_DAY) == at_year_end
+    closing.close_year(year=YEAR)
+    record_rejection(invoice=deposited, reason="Service inconnu")
+    record_deposit(invoices=[waiting], deposited_on=NEW_YEAR)
+    assert get_ages(LAST_DAY) == at_year_end
+    assert get_ages(NEW_YEAR) == [(None, "À déposer sur Chorus Pro"), (NEW_YEAR, "Non échu")]
 
 
 def test_balance_is_the_opening_balance_plus_the_imported_history_and_the_journal():

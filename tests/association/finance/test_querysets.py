@@ -1,6 +1,7 @@
 """Tests of who sees which invoices and payments, and of the lists drawn from the ledger."""
 
 from decimal import Decimal
+from functools import partial
 
 import pytest
 
@@ -248,3 +249,25 @@ def test_entries_to_export_are_new_and_not_history_and_a_reversed_one_no_longer_
     create_entry(0, reversed_entry=exported)
     assert list(JournalEntry.objects.to_export(ago(1))) == [new]
     assert list(JournalEntry.objects.standing()) == [new, history]
+
+
+@pytest.mark.both_databases
+def test_time_to_pay_of_a_public_body_runs_from_the_accepted_deposit():
+    hospital = factories.OrganisationFactory(sector="public")
+    clinic = factories.OrganisationFactory(sector="private")
+    create = partial(create_invoice, organisation=hospital, issued_on=ago(90), due_on=ago(30))
+    create_payment(paid := create())
+    expected = {
+        create(): (None, "to_pay"),
+        create(rejected_on=ago(80), rejection_reason="Service inconnu"): (None, "to_pay"),
+        create(organisation=None, siret="26810001300013"): (None, "to_pay"),
+        create(deposited_on=ago(60)): (ago(0), "to_pay"),
+        create(deposited_on=ago(61)): (ago(1), "late"),
+        create(organisation=clinic): (ago(30), "late"),
+        create(organisation=None): (ago(30), "late"),
+        create(number="H2020-0001"): (ago(30), "late"),
+        paid: (ago(30), "paid"),
+    }
+    assert {row: (row.deadline, row.state) for row in Invoice.objects.with_balance()} == expected
+    assert set(Invoice.objects.late()) == {row for row, (_, state) in expected.items() if state == "late"}
+    assert next(iter(expected)).deadline_display.endswith("jours après son dépôt sur Chorus Pro")

@@ -325,7 +325,7 @@ def test_imported_payments_never_exceed_amount_due(present, claim):
 
 
 @pytest.mark.parametrize(
-    ("word", "means"), [("vir.", "transfer"), ("chq", "cheque"), ("Chèq.", "cheque"), ("espèces", "other")]
+    ("word", "means"), [("vir.", "transfer"), ("chq", "cheque"), ("Chèq.", "cheque"), ("espèces", "cash")]
 )
 def test_payment_method_spellings_are_recognised(word, means):
     assert DueResource().fields["means"].widget.clean(word) == means

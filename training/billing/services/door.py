@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from django.db.models import Q, TextChoices
 
-from association.finance.documents import CASH_REFERENCE
 from association.finance.models import Invoice, InvoiceLine, Payment
 from association.finance.rules import InvoiceState
 from association.finance.services.payments import record_payment
@@ -35,6 +34,8 @@ THIRD_PARTIES: dict[str, str] = {Fee.Payer.EMPLOYER: "à l’employeur", Fee.Pay
 
 
 class DoorMeans(TextChoices):
+    """The values of `Payment.Means` that the desk takes."""
+
     CHEQUE = "cheque", "Chèque"
     CASH = "cash", "Espèces"
     TRANSFER = "transfer", "Virement"
@@ -112,13 +113,11 @@ def collect_payment(*, registration: Registration, amount: Decimal, means: str, 
         raise BusinessRuleError(
             f"{registration.person} doit maintenant {euros(status.owed)} : encaissez ce montant."
         )
-    is_cash = means == DoorMeans.CASH
     return record_payment(
         invoices=[status.invoice or _invoice_seat(session, registration, user)],
         amount=amount,
         received_on=today(),
-        means=Payment.Means.OTHER if is_cash else means,
-        reference=CASH_REFERENCE if is_cash else "",
+        means=means,
         owed=amount,
         user=user,
     )

@@ -5,6 +5,7 @@ from decimal import Decimal
 
 import django_filters
 from django.db.models import Case, Max, QuerySet, When
+from django.db.models.lookups import LessThan
 from django.http import QueryDict
 from django.urls import path, reverse
 from wagtail.admin.filters import WagtailFilterSet
@@ -14,6 +15,7 @@ from wagtail.admin.widgets.button import Button, HeaderButton
 from association.finance.backoffice.actions import RecordPaymentView, RemindView
 from association.finance.backoffice.invoices import get_reminder_url, origin_finders
 from association.finance.models import Invoice
+from association.finance.querysets import build_deadline
 from association.finance.rules import Source
 from association.membership.dues.backoffice import call, dues_actions
 from association.membership.dues.rules import DueState
@@ -75,7 +77,7 @@ class DueInspectView(RecordInspectView):
         call_fields = [
             ("Document et paiements", lambda due: link_to_record(due.invoice) if due.invoice else None),
             ("Appelée le", "called_on"),
-            ("Échéance", "due_on"),
+            ("Échéance", "deadline"),
             ("Dernière relance", lambda due: due.invoice.reminded_on if due.invoice else None),
         ]
         return [
@@ -273,7 +275,7 @@ class DueViewSet(RecordViewSet):
         EuroColumn("amount", label="Montant", accessor="net_amount", sort_key="amount", classname="bo-wide"),
         EuroColumn("paid", label="Reçu", accessor=lambda due: due.paid or None, classname="bo-wide"),
         EuroColumn("outstanding", label="Reste dû", accessor=lambda due: due.outstanding or None),
-        AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),
+        AbsoluteDateColumn("deadline", label="Échéance", sort_key="deadline", classname="bo-wide"),
         UndeliveredStatusColumn(
             "state_label",
             label="Statut",
@@ -293,7 +295,7 @@ class DueViewSet(RecordViewSet):
         ("Reçu", "paid"),
         ("Reste dû", "outstanding"),
         ("Appelée le", "called_on"),
-        ("Échéance", "due_on"),
+        ("Échéance", "deadline"),
         ("N° de l’appel", lambda due: due.invoice.number if due.invoice else None),
         ("Motif de la réduction", "reduction_reason"),
     ]
@@ -301,7 +303,11 @@ class DueViewSet(RecordViewSet):
     def get_queryset(self, request):
         dues = Due.objects.with_balance().select_related("membership__organisation", "college", "invoice")
         # Late dues come first, then the other unpaid ones, then those that are settled.
-        urgency = Case(When(outstanding_sum__lte=0, then=2), When(due_on__lt=today(), then=0), default=1)
+        urgency = Case(
+            When(outstanding_sum__lte=0, then=2),
+            When(LessThan(build_deadline("invoice__"), today()), then=0),
+            default=1,
+        )
         return with_email_state(dues.alias(urgency=urgency), "invoice")
 
     def get_urlpatterns(self):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import date
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from association.membership.dues import rules
 from association.membership.models import Due, DuesSettings
@@ -34,12 +34,13 @@ def get_voting_rights(
     unpaid: dict[int, list[rules.UnpaidDue]] = {pk: [] for pk in organisations}
     owed = Due.objects.owed(on).filter(invoice__organisation__in=unpaid)
     rows = owed.values_list(
-        "invoice__organisation", "year", "outstanding_sum", "due_on", "has_assumed_deadline"
+        "invoice__organisation", "year", "outstanding_sum", "deadline", "has_assumed_deadline"
     )
     # Nobody loses a vote over dues that staff cannot see.
     if is_available(Due):
         for pk, year, outstanding, due_on, is_assumed in rows:
-            due_on = cast(date, due_on)  # A due that is owed has an invoice.
+            if due_on is None:
+                continue  # The call awaits its deposit on Chorus Pro, so it cannot be paid yet.
             # Nobody loses a vote over a deadline that they were never given, while the year runs.
             deadline = max(due_on, date(year, 12, 31)) if is_assumed else due_on
             unpaid[pk].append(rules.UnpaidDue(year, round_to_cents(outstanding), deadline))

@@ -1,8 +1,10 @@
 """Tests of the services that turn the lines of a statement into payments, cancellations and fees."""
 
 from decimal import Decimal
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 
 from association.finance.bank import services
 from association.finance.bank.rules import Candidate
@@ -10,6 +12,7 @@ from association.finance.journal.models import JournalEntry, JournalLine
 from association.finance.journal.posting import post_entry, reverse_entry
 from association.finance.models import MAX_AMOUNT, BankLine, Payment
 from association.finance.services.invoices import Customer
+from association.finance.services.payments import cancel_payment
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests.association.finance.factories import make_invoice, pay
@@ -315,3 +318,41 @@ def test_payout_leaves_what_a_later_one_has_taken(paid_out, expected):
     reverse_entry(entry=hold_cards(-20, 3))
     create_line(paid_out, payout=paid_out)
     assert services.get_payout(create_line(100, "HELLOASSO", booked_on=ago(5))) == expected
+
+
+def test_cash_stays_in_the_till_until_a_statement_shows_its_deposit(invoices):
+    cash = pay(invoices[0], means="cash", received_on=ago(5))
+    assert get_cash() == {"cash": 100}
+    assert JournalLine.objects.get(role="cash").account == "530000"
+    line = create_line(100, "VRST GAB 13/01/26 16H44")
+    assert cash.number not in get_numbers(services.get_candidates([line]) + services.get_origins())
+    services.reconcile_payout(line=line)
+    assert (get_cash(), reload_line(line).remainder) == ({"bank": 100}, 0)
+    services.reopen_line(line=line)
+    assert get_cash() == {"cash": 100}
+    cancel_payment(payment=cash, reason="Erreur de saisie")
+    assert get_cash() == {}
+
+
+@pytest.mark.parametrize(
+    ("label", "payout"),
+    [
+        ("Versement d’espèces", 100),
+        ("VERST ESP GAB 30/10/26", 100),
+        ("VERSEMENT ESPECES F2027-0001", 0),
+        ("VIR REMBOURSEMENT ESPECES", 0),
+        ("ESP DU LAURAGAIS", 0),
+    ],
+)
+def test_only_a_deposit_of_cash_empties_the_till(invoices, label, payout):
+    pay(invoices[0], means="cash", received_on=ago(5))
+    create_line(100, payout=100)  # A later payout of HelloAsso takes nothing from the till.
+    assert services.get_payout(create_line(130, label, booked_on=ago(1))) == payout
+
+
+def test_migration_gives_cash_its_means_and_leaves_the_journal_as_it_is(invoices):
+    pay(invoices[0], means="other", reference="Espèces")
+    pay(invoices[1], means="other", reference="Prélèvement")
+    import_module("association.finance.migrations.0016_name_cash_payments").name_cash_payments(apps, None)
+    assert set(Payment.objects.values_list("means", "reference")) == {("cash", ""), ("other", "Prélèvement")}
+    assert get_cash() == {"bank": 200}

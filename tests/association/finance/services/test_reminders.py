@@ -6,7 +6,8 @@ from association.finance.models import FinanceSettings, Invoice
 from association.finance.services.reminders import get_invoices_to_remind, prepare_reminders, send_reminders
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from tests.association.finance.factories import IBAN, set_finance_settings
+from cms.core.french import french_date
+from tests.association.finance.factories import IBAN, reload_invoice, set_finance_settings
 from tests.association.finance.rows import ago, create_invoice, create_line, create_payment
 from tests.effects import record_effects
 from tests.factories import OrganisationFactory
@@ -22,19 +23,22 @@ def clinic():
 
 
 def get_doubts(*invoices):
-    return [reminder.doubt for reminder in prepare_reminders(invoices)]
+    return [reminder.doubt for reminder in prepare_reminders(list(map(reload_invoice, invoices)))]
 
 
-def test_public_invoice_is_doubtful_until_it_is_deposited_and_after_a_rejection(clinic):
-    hospital = OrganisationFactory(sector="public")
-    rejection = {"rejected_on": today(), "rejection_reason": "Service inconnu"}
-    waiting, rejected, *others = get_doubts(
-        create_invoice(organisation=hospital),
-        create_invoice(organisation=hospital, **rejection),
-        create_invoice(organisation=hospital, deposited_on=today()),
-        create_invoice(organisation=clinic, **rejection),
-    )
-    assert ("Pas encore" in waiting, "Service inconnu" in rejected, others) == (True, True, ["", ""])
+def test_public_body_is_reminded_of_the_deadline_that_runs_from_the_deposit(clinic):
+    hospital = OrganisationFactory(sector="public", email="daf@ch.invalid")
+    terms = {"organisation": hospital, "issued_on": ago(90), "due_on": ago(60)}
+    late = create_invoice(deposited_on=ago(31), **terms)
+    in_time = create_invoice(deposited_on=ago(30), **terms)
+    rejected = create_invoice(rejected_on=ago(70), rejection_reason="Service inconnu", **terms)
+    assert get_invoices_to_remind() == [late]
+    for invoice in (in_time, rejected):
+        with pytest.raises(BusinessRuleError, match="pas en retard"):
+            send_reminders(invoices=[invoice])
+    with record_effects() as effects:
+        send_reminders(invoices=[late])
+    assert french_date(ago(1)) in effects.messages[0].text
 
 
 def test_imported_call_is_doubtful_and_that_of_a_public_body_is_to_issue_again(clinic):
@@ -58,7 +62,6 @@ def test_customer_with_a_credit_is_doubtful(clinic):
         ("VIR CLINIQUE DES TILLEULS", 400, True),
         ("VIR SCI TILLEULS", 900, True),
         ("VIR SCI TILLEULS", 400, False),
-        ("VIR LOYER", 900, False),
         ("VIR LOYER", 7, False),
     ],
 )
@@ -67,6 +70,19 @@ def test_invoice_is_doubtful_while_a_transfer_that_names_it_waits(clinic, label,
     create_line(amount, label)
     doubt, other = get_doubts(invoice, create_invoice(900))
     assert ("rapprochement bancaire" in doubt, other) == (is_doubtful, "")
+
+
+def test_credit_that_names_nobody_makes_doubtful_each_debt_of_its_amount(clinic):
+    other_clinic = OrganisationFactory(name="Clinique des Ormes", sector="private")
+    call = create_invoice(1200, organisation=clinic)
+    same_amount = create_invoice(1200)
+    other_amount = create_invoice(1201)
+    halves = [create_invoice(400, organisation=other_clinic) for _ in range(2)]
+    issued_since = create_invoice(1200, issued_on=ago(2))
+    create_line(1200, "VIR DDFIP MANDAT 1234", booked_on=ago(3))
+    create_line(800, "REMISE CHEQUE")
+    doubts = get_doubts(call, same_amount, *halves, other_amount, issued_since)
+    assert ["payeur est inconnu" in doubt for doubt in doubts] == [True, True, True, True, False, False]
 
 
 def test_transfer_that_is_already_entered_or_ignored_makes_no_invoice_doubtful(clinic):

@@ -128,6 +128,8 @@ CALLED = DueAccount(Decimal(500), paid=Decimal(100), called_on=day(-60), due_on=
             {"amount": 500, "called_on": day(-60), "due_on": day(-10), "paid": 100},
             (500, day(-60), day(-10)),
         ),
+        (replace(CALLED, deadline=day(5)), {"due_on": day(5)}, (500, day(-60), day(-10))),
+        (replace(CALLED, deadline=day(5)), {"due_on": day(-10)}, (500, day(-60), day(-10))),
         (CALLED, {"paid": 500}, (500, day(-60), day(-10), 400, TODAY)),
         (replace(CALLED, amount=0, paid=0), {}, (0, day(-60), day(-10))),
     ],

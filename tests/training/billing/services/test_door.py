@@ -66,7 +66,7 @@ def test_cash_is_collected_once_and_invoiced_to_the_holder_of_a_seat_without_a_p
         payment = collect(registration=seat, amount=Decimal(100))
 
     invoice = Invoice.objects.with_balance().get()
-    assert (payment.person, payment.means, payment.reference) == (seat.person, "other", "Espèces")
+    assert (payment.person, payment.means, payment.reference) == (seat.person, "cash", "")
     assert (invoice.total, invoice.outstanding, reload(seat).fee.payer) == (100, 0, "person")
     assert effects.actions[:2] == ["billing.correct_fee", "finance.issue"]
     assert list_queued("store_and_send_invoice") == [invoice.pk]

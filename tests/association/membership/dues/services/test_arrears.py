@@ -5,6 +5,7 @@ from datetime import date, timedelta
 import pytest
 from django.core.exceptions import ValidationError
 
+from association.finance.services.chorus_pro import record_deposit, record_rejection
 from association.membership.dues.services.arrears import get_voting_right, get_voting_rights
 from association.membership.dues.services.dues import exempt_due
 from association.membership.models import Due, DuesSettings
@@ -12,6 +13,7 @@ from tests.association.finance.factories import pay
 from tests.association.membership.confirmations.services.test_proposals import make_representative
 from tests.association.membership.dues_factories import create_called_due, create_prepared_due
 from tests.cms.backoffice.helpers import get_html
+from tests.factories import OrganisationFactory
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("statutes")]
@@ -100,3 +102,14 @@ def test_assumed_deadline_suspends_no_vote_before_the_end_of_its_year(late):
     organisation = late.membership.organisation
     assert get_voting_right(organisation=organisation, on=date(2026, 12, 31)).overdue == []
     assert get_voting_right(organisation=organisation, on=date(2027, 1, 1)).overdue
+
+
+def test_hospital_keeps_its_vote_until_the_time_to_pay_has_run_from_the_accepted_deposit():
+    hospital = OrganisationFactory(sector="public")
+    call = create_called_due(organisation=hospital, on=date(2026, 1, 5), due_on=date(2026, 3, 6)).invoice
+    record_deposit(invoices=[call], deposited_on=call.issued_on)
+    record_rejection(invoice=call, reason="N° d’engagement inconnu")
+    assert get_voting_right(organisation=hospital).overdue == []
+    record_deposit(invoices=[call], deposited_on=date(2026, 3, 11))
+    assert get_voting_right(organisation=hospital, on=date(2026, 5, 10)).overdue == []
+    assert "suspendu depuis le 10/07/2026" in get_voting_right(organisation=hospital).explanation
