@@ -88,7 +88,12 @@ PACKAGES = {
     Module.GOVERNANCE: ("association.governance", "association.membership.dues.models.DuesSettings"),
     Module.TRAINING: ("training",),
     Module.QUALIOPI: ("training.quality",),
-    Module.BILLING: ("association.finance", "association.membership.dues", "training.billing"),
+    Module.BILLING: (
+        "association.finance",
+        "association.membership.dues",
+        "training.billing",
+        "training.charter.backoffice.invoicing",
+    ),
     Module.GUIDELINES: ("knowledge.guidelines", "knowledge.drugs", "knowledge.following", "knowledge.tasks"),
     Module.DIRECTORIES: ("care", "association.organisations.models.reference.SupportiveCare"),
     Module.OBSERVATORY: ("observatory",),

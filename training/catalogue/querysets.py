@@ -44,6 +44,12 @@ class CourseQuerySet(BaseQuerySet):
         to_come = sessions.not_cancelled().filter(Q(ends_at=None) | Q(ends_at__gt=timezone.now()))
         return self.filter(Exists(sessions), ~Exists(to_come))
 
+    def with_cancelled_flag(self) -> Self:
+        """Annotate `is_cancelled`: whether the course has sessions, and all of them are cancelled."""
+        model = self.model._meta.get_field("sessions").related_model
+        sessions = model.objects.filter(course=OuterRef("pk"))
+        return self.annotate(is_cancelled=Exists(sessions) & ~Exists(sessions.not_cancelled()))
+
     def with_signed_content(self) -> Self:
         """Annotate `signed_content`: what the public page shows, as last signed, or None without a page."""
         charters = self._get_page_charters().order_by("-version")

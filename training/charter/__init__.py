@@ -3,6 +3,7 @@
 A FundingCharter, with its FundingLines and ProgrammeInterests, is sent for signature, signed and then
 published, which puts its course online. Funder is a paying organisation, and CharterText is the network's
 policy text. services/ holds the write operations, and register.py builds the public funding register.
+ledger.py reads what the invoices of a line have received.
 
 Signing freezes the content (see docs/funding-charter.md), its checksum and its PDF, which `manage.py
 verify_charters` checks. A later change requires a new version, and the site meanwhile shows what was signed.

@@ -1,6 +1,8 @@
 """The personal data declarations of charters: declared interests, reviewers and signatories."""
 
+from association.finance.services.deletion import deleting_invoices
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
+from training.charter.services.invoicing import keep_received_amounts
 
 PROCESSING_PURPOSE = "Prouver l’indépendance des formations"
 RETENTION_REASON = (
@@ -61,3 +63,4 @@ declare_no_personal_data(
     CharterText="the text of the charter, and the decision that adopted it",
     LegalFigure="amounts and delays of the law",
 )
+deleting_invoices.connect(keep_received_amounts)

@@ -15,19 +15,25 @@ from functools import cached_property
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from cms.core.cleaners import fold_text
 from cms.core.query_filters import get_chosen
 from cms.site.pages.templatetags.charts import ChartBar
 from training.charter.companies import find_unreviewed_companies, get_named_companies
+from training.charter.ledger import get_ledger_amounts
 from training.charter.models.charters import FundingCharter
 from training.charter.models.funders import Funder
-from training.charter.models.funding import FundingLine
+from training.charter.models.funding import FundingInvoice, FundingLine
 from training.charter.rules.independence import FunderContribution, IndustryFunding, measure_industry_funding
 from training.charter.rules.lifecycle import CharterState
-from training.charter.rules.year_funding import get_counted_amount, merge_earlier_lines
+from training.charter.rules.year_funding import (
+    LedgerAmounts,
+    get_counted_amount,
+    get_received_amount,
+    merge_earlier_lines,
+)
 
 if TYPE_CHECKING:
     from training.catalogue.models import Course
@@ -44,7 +50,9 @@ class RegisterLine:
 
     Attributes:
         amount: The signed amount.
-        received: The amount received, once a second person has checked it.
+        noted: The total received that was typed by hand, once a second person has checked it.
+        ledger: The sums of its invoices, if it has any.
+        received: The amount received according to both, or None while it is unknown.
         counted: The amount used in totals.
         withdrawn: Whether the line comes from an earlier version and has since been removed.
     """
@@ -66,15 +74,18 @@ class RegisterLine:
     agreement: str
     agreed_on: date | None
     ends_on: date | None
+    noted: Decimal | None
+    ledger: LedgerAmounts | None
     received: Decimal | None
     counted: Decimal
     withdrawn: bool
 
     @property
-    def given(self) -> Decimal:
-        """The amount received or, while that is unknown, the amount still promised."""
-        promised = Decimal(0) if self.withdrawn else self.amount
-        return promised if self.received is None else self.received
+    def is_awaited(self) -> bool:
+        """Whether the money is promised or invoiced, and nothing is known to have come."""
+        if self.received is None:
+            return not self.withdrawn
+        return not self.received and self.ledger is not None and self.ledger.outstanding > 0
 
     @property
     def compared_values(self) -> tuple:
@@ -131,7 +142,7 @@ class PublishedFunding:
 
     Attributes:
         lines: {reference: line, in the format of signed content}.
-        received: {reference: euros received}.
+        received: {reference: euros received, as typed by hand}.
         is_network_course: Whether any version described the course as the network's own.
     """
 
@@ -159,7 +170,7 @@ def get_earlier_funding(charter: FundingCharter) -> PublishedFunding:
 
 
 def get_dossiers(**filters: object) -> list[PublishedCharter]:
-    """Return every version that is or was published, in one query.
+    """Return every version that is or was published, in one query unless some lines are invoiced.
 
     They are ordered by year (latest first), then by course, then by version (latest first).
 
@@ -170,16 +181,22 @@ def get_dossiers(**filters: object) -> list[PublishedCharter]:
         FundingCharter.objects.in_public_register().filter(**filters).order_by("-year", "course", "version")
     )
     rows = rows.annotate(is_in_force=Q(pk__in=FundingCharter.objects.in_force().values("pk")))
+    rows = rows.annotate(
+        is_invoiced=Exists(FundingInvoice.objects.filter(line__charter__course=OuterRef("course")))
+    )
     columns = ("year", "course", "pk", "version", "published_at", "received", "content", "is_in_force")
+    charters = list(rows.values_list(*columns, "is_invoiced", named=True))
+    ledger = get_ledger_amounts({row.course for row in charters if row.is_invoiced})
     results: list[PublishedCharter] = []
-    for _, versions in groupby(rows.values_list(*columns), key=lambda row: row[:2]):
+    for _, versions in groupby(charters, key=lambda row: row[:2]):
         funding = PublishedFunding({}, {})
         of_year = []
-        for year, course, key, version, published_at, received, content, is_in_force in versions:
+        for year, course, key, version, published_at, received, content, is_in_force, _ in versions:
             funding.add(content, received)
             day = timezone.localdate(published_at)
             lines = tuple(
-                _build_line(line, content, year, version, day, funding) for line in funding.lines.values()
+                _build_line(line, content, year, version, day, funding, ledger)
+                for line in funding.lines.values()
             )
             budget = Decimal(content["budget"])
             nothing = content["nothing_received"]
@@ -206,9 +223,16 @@ def get_dossiers(**filters: object) -> list[PublishedCharter]:
 
 
 def _build_line(
-    line: dict, content: dict, year: int, version: int, published_on: date, funding: PublishedFunding
+    line: dict,
+    content: dict,
+    year: int,
+    version: int,
+    published_on: date,
+    funding: PublishedFunding,
+    ledger: Mapping[str, LedgerAmounts],
 ) -> RegisterLine:
-    received = funding.received.get(line["reference"])
+    noted = funding.received.get(line["reference"])
+    amounts = ledger.get(line["reference"])
     return RegisterLine(
         line["reference"],
         content["title"],
@@ -227,8 +251,10 @@ def _build_line(
         line["agreement"],
         _parse_day(line["agreed_on"]),
         _parse_day(line["ends_on"]),
-        None if received is None else Decimal(received),
-        get_counted_amount(line, received),
+        None if noted is None else Decimal(noted),
+        amounts,
+        get_received_amount(noted, amounts),
+        get_counted_amount(line, noted, amounts),
         line["withdrawn"],
     )
 
@@ -252,7 +278,7 @@ def measure_dossiers(versions: Collection[PublishedCharter]) -> IndustryFunding:
 
 
 def get_signed_dossier(course: Course, content: dict) -> PublishedCharter:
-    """Return the published version of a course's charter that has this signed content, in one query."""
+    """Return the published version of a course's charter that has this signed content."""
     return get_dossiers(course=course, year=content["year"], version__lte=content["version"])[0]
 
 

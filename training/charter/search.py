@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator
 
 from django.utils.http import urlencode
 
-from cms.core.french import euros, format_list
+from cms.core.french import format_list
 from cms.site.pages.indexing.search_kinds import SearchKind
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.search import registry
@@ -35,13 +35,13 @@ def get_funder_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             PAYER_SEARCH_KIND,
             title=last.payer,
             url=f"{register_url}?{urlencode({register.PAYER: last.payer})}",
-            text=f"{last.kind}. {euros(sum(line.counted for line in lines))} pour {format_list(courses)}.",
+            text=f"{last.kind}. Finance {format_list(courses)}.",
             keywords=" ".join({line.payer for line in lines}) + " financement formations laboratoire",
         )
 
 
 def get_charter_funder_ids(charter: FundingCharter) -> list[int]:
-    """Return the funders to reindex when a signed charter changes, as on publication or receipt of funds."""
+    """Return the funders to reindex when a signed charter changes, as on publication."""
     return list(charter.lines.values_list("funder", flat=True)) if charter.is_signed else []
 
 

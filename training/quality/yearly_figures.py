@@ -185,7 +185,7 @@ def get_funder_revenue(year: int) -> FunderRevenue:
                 if line.received is not None:
                     source = REVENUE_SOURCE_BY_FUNDER_KIND.get(line.kind, rules.RevenueSource.OTHERS)
                     received[source] += line.received
-                elif not line.withdrawn:
+                if line.is_awaited:
                     promised.append((dossier, line))
     return FunderRevenue(received, promised)
 

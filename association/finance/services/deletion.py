@@ -2,14 +2,19 @@
 
 from django.db import transaction
 from django.db.models import QuerySet
+from django.dispatch import Signal
 
 from association.finance.models import Allocation, Invoice, Payment
+
+#: Sent with `invoice_ids`, while the balances of these invoices can still be read.
+deleting_invoices = Signal()
 
 
 @transaction.atomic
 def delete_invoices(invoices: QuerySet[Invoice]) -> int:
     """Delete invoices with their credit notes and the payments that settle nothing else. Return how many."""
     ids = list(invoices.values_list("pk", flat=True))
+    deleting_invoices.send(Invoice, invoice_ids=ids)
     others = Allocation.objects.exclude(invoice__in=ids).values("payment")
     delete_payments(Payment.objects.filter(allocations__invoice__in=ids).exclude(pk__in=others))
     Allocation.objects.filter(invoice__in=ids).delete()

@@ -3,6 +3,7 @@
 from django.core.files.base import ContentFile
 from wagtail.models import Page
 
+from association.finance.models import Invoice
 from tests import factories
 from tests.training import factories as training_factories
 from training.catalogue.models import CataloguePage, Course, CourseSession, SessionMaterial, TrainingNeed
@@ -78,6 +79,8 @@ URL_PARAMETERS = {
     ("/admin/fundingcharter/relire-recu/", "pk"): lambda: get_signed_charter().pk,
     ("/admin/fundingcharter/renouveler/", "pk"): lambda: get_signed_charter().pk,
     ("/admin/fundingcharter/financement/<int:pk>/modifier/", "pk"): lambda: FundingLine.objects.first().pk,
+    ("/admin/fundingcharter/financement/<int:pk>/facturer/", "pk"): lambda: FundingLine.objects.first().pk,
+    ("/admin/fundingcharter/facture/", "pk"): lambda: Invoice.objects.first().pk,
     ("/admin/fundingcharter/liens/<int:pk>/ecrire/", "pk"): lambda: get_pending_declaration().pk,
     ("/admin/fundingcharter/liens/<int:pk>/papier/", "pk"): lambda: get_pending_declaration().pk,
     ("/admin/funder/exemplaire/", "pk"): lambda: FunderSignature.objects.first().pk,

@@ -5,8 +5,13 @@ import io
 import re
 
 import pytest
+from django.urls import reverse
 
+from association.finance.models import Invoice
+from cms.backoffice.roles import Role
+from cms.core.modules import Module
 from cms.site.search import index_rebuild
+from tests.association.finance.factories import make_invoice, set_finance_settings
 from tests.shared_fixtures import shared_fixture
 from tests.training import factories as training_factories
 from training.charter import register
@@ -98,3 +103,32 @@ def test_the_charter_is_public_once_adopted(site, client):
 def test_yearly_share_is_computed_from_budgets(funded):
     meter = register.measure_dossiers(register.latest_versions(register.get_dossiers()))
     assert (meter.budget, meter.industry, meter.share) == (20_000, 1000, 5)
+
+
+def test_line_is_invoiced_from_its_page_and_the_register_shows_its_invoices(
+    funded, client, staff_client, disable_modules
+):
+    set_finance_settings()
+    line = FundingLine.objects.get(funder__kind="industry")
+    page_url = reverse("fundingcharter:inspect", args=[line.charter_id])
+    url = reverse("fundingcharter:invoice", args=[line.pk])
+    manager = staff_client(Role.TRAINING_MANAGER)
+    assert url in manager.get(page_url).text
+    values = {field.name: field.value() or "" for field in manager.get(url).context["form"]}
+    invoice_page = manager.post(url, values | {"customer_address": "Lyon"}, follow=True)
+    assert "Voir le financement" in invoice_page.text
+    assert "déjà facturé" in manager.get(url, follow=True).text
+    assert "status" not in manager.get(reverse("fundingcharter:line", args=[line.pk])).context["form"].fields
+
+    tie_url = reverse("fundingcharter:tie", args=[make_invoice(200, source="other").pk])
+    tied = staff_client(Role.ACCOUNTANT).post(tie_url, {"line": line.reference}, follow=True)
+    assert "Créez un avoir" in tied.text
+
+    disable_modules(Module.BILLING)
+    manager = staff_client(Role.TRAINING_MANAGER)
+    assert manager.get(url).status_code == 404
+    page = manager.get(page_url).text
+    assert all(row.number in page and row.get_backoffice_url() not in page for row in Invoice.objects.all())
+    for public_url in ("/financements/", f"/formations/{funded.slug}/"):
+        assert "Facturé&nbsp;: 1\u202f200,00" in client.get(public_url).text
+    assert ",1200.00," in client.get("/financements/financements.csv").text

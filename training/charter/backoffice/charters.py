@@ -9,6 +9,7 @@ import django_filters
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 from django.utils.html import format_html
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
@@ -22,7 +23,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today as this_day
 from cms.core.french import euros
 from training.catalogue.models import Course, CourseSession
-from training.charter.backoffice import row_actions
+from training.charter.backoffice import invoicing, payments, row_actions
 from training.charter.backoffice.charter_actions import CHARTER_ACTION_VIEWS
 from training.charter.backoffice.missing_items import SEND_AGAIN_WARNING
 from training.charter.backoffice.sections import (
@@ -33,6 +34,7 @@ from training.charter.backoffice.sections import (
 from training.charter.backoffice.signed_documents import CharterPdfView
 from training.charter.companies import get_undeclared_seats, get_unreviewed_companies
 from training.charter.documents import format_percent
+from training.charter.ledger import SignedLine
 from training.charter.models import Funder, FundingCharter
 from training.charter.points_to_check import get_warnings_since_signature
 from training.charter.rules.independence import ShareLevel
@@ -60,6 +62,10 @@ get_state_tone = tone_by(
 
 
 class CharterInspectView(RecordInspectView):
+    @cached_property
+    def signed_lines(self) -> dict[str, SignedLine]:
+        return payments.get_year_signed_lines(self.object)
+
     def get_summary(self):
         charter = self.object
         return " · ".join(part for part in (charter.get_state_display(), charter.reason.rstrip(".")) if part)
@@ -84,7 +90,7 @@ class CharterInspectView(RecordInspectView):
             notices.append(Notice("Des montants reçus doivent être relus par une autre personne."))
         if not charter.is_signed and charter.review_note:
             notices.append(Notice(f"Remarque du signataire : {charter.review_note}"))
-        return notices
+        return notices + payments.get_invoice_notices(charter, self.signed_lines.values(), self.request.user)
 
     def get_sections(self):
         charter = self.object
@@ -95,7 +101,8 @@ class CharterInspectView(RecordInspectView):
         return [
             *sections,
             self.about(get_year_funding(charter)),
-            build_funding_section(charter, self.request.user),
+            build_funding_section(charter, self.signed_lines, self.request.user),
+            *payments.build_invoices_sections(self.signed_lines.values(), self.request.user),
             *build_speakers_sections(charter, self.request.user),
             self.build_fields_section(
                 "Étapes de validation",
@@ -163,6 +170,9 @@ class CharterViewSet(RecordViewSet):
     transitions = CHARTER_ACTION_VIEWS
     extra_views = (
         ("financement/<int:pk>/modifier/", row_actions.FollowLineView, "line"),
+        ("financement/<int:pk>/facturer/", invoicing.InvoiceLineView, "invoice"),
+        ("facture/<int:pk>/rattacher/", invoicing.TieInvoiceView, "tie"),
+        ("facture/<int:pk>/detacher/", invoicing.UntieInvoiceView, "untie"),
         ("liens/<int:pk>/ecrire/", row_actions.RequestDeclarationView, "ask"),
         ("liens/<int:pk>/papier/", row_actions.UsePaperDeclarationView, "paper_declaration"),
         ("signee/<int:pk>/", CharterPdfView, "pdf"),

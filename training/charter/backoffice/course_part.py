@@ -10,6 +10,7 @@ from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.backoffice.missing_section import get_missing_section_warning
 from training.catalogue.event_access import filter_allowed, has_permission
 from training.catalogue.models import Course
+from training.charter.backoffice import payments
 from training.charter.backoffice.missing_items import SEND_AGAIN_WARNING, get_form_url
 from training.charter.backoffice.sections import (
     CHANGE_PERMISSION,
@@ -17,6 +18,7 @@ from training.charter.backoffice.sections import (
     build_funding_section,
     build_speakers_sections,
 )
+from training.charter.ledger import SignedLine
 from training.charter.models import FundingCharter
 from training.charter.points_to_check import get_warnings_since_signature
 from training.charter.rules.completeness import CharterRequirement
@@ -46,13 +48,25 @@ class CharterPart(DetailPart):
         """Whether the course has a public page, which it keeps after it took place."""
         return self.online is not None or Course.objects.with_page().filter(pk=self.record.pk).exists()
 
+    @cached_property
+    def signed_lines(self) -> dict[str, SignedLine]:
+        """The signed lines of the latest charter's year, if the user may see them."""
+        if self.latest is None or not self.user.has_perm("charter.view_fundingcharter"):
+            return {}
+        return payments.get_year_signed_lines(self.latest)
+
+    def get_invoice_notices(self) -> list[Notice]:
+        if not self.signed_lines:
+            return []
+        return payments.get_invoice_notices(self.latest, self.signed_lines.values(), self.user)
+
     def notices(self) -> list[Notice]:
         notices = self._get_state_notices()
         if self.must_send_again:
             notices.insert(0, Notice(SEND_AGAIN_WARNING))
         if self.latest and not self.latest.is_signed and self.latest.review_note:
             notices.append(Notice(f"Remarque du signataire : {self.latest.review_note}"))
-        return notices
+        return notices + self.get_invoice_notices()
 
     def _get_state_notices(self) -> list[Notice]:
         if self.online is None:
@@ -161,7 +175,11 @@ class CharterPart(DetailPart):
         charter = self.latest
         if charter is None or not self.user.has_perm("charter.view_fundingcharter"):
             return []
-        sections = [build_funding_section(charter, self.user), *build_speakers_sections(charter, self.user)]
+        sections = [
+            build_funding_section(charter, self.signed_lines, self.user),
+            *payments.build_invoices_sections(self.signed_lines.values(), self.user),
+            *build_speakers_sections(charter, self.user),
+        ]
         for section in sections:
             section.tab = FUNDING_TAB
         if self.needs_signature:

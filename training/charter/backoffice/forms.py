@@ -43,6 +43,12 @@ class ReceivedAmountsForm(forms.Form):
         super().__init__(*args, **kwargs)
         for line in lines:
             withdrawn = ", financement retiré" if line.withdrawn else ""
+            advice = "Laissez vide si le montant reçu n’est pas encore connu."
+            if line.ledger and line.ledger.invoiced:
+                advice = (
+                    f"Les paiements des {euros(line.ledger.invoiced)} facturés sont déjà comptés. Si une "
+                    "autre somme est reçue sans facture, saisissez le total, facture comprise."
+                )
             self.fields[line.reference] = forms.DecimalField(
                 label=f"Reçu {elide('de', line.payer)} ({line.category.lower()})",
                 min_value=Decimal(0),
@@ -50,10 +56,7 @@ class ReceivedAmountsForm(forms.Form):
                 decimal_places=2,
                 localize=True,
                 required=False,
-                help_text=(
-                    f"Montant signé : {euros(line.amount)}{withdrawn}. Laissez vide si le montant reçu "
-                    "n’est pas encore connu."
-                ),
+                help_text=f"Montant signé : {euros(line.amount)}{withdrawn}. {advice}",
             )
         if signer and lines:
             self.fields["ask_signer"] = forms.BooleanField(

@@ -2,11 +2,12 @@
 
 import django_filters
 from django import forms
+from django.urls import reverse
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column
 
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import link, link_to_record
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.search import Number
@@ -16,8 +17,10 @@ from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSect
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import euros, french_date
+from training.charter.backoffice import payments
 from training.charter.backoffice.funder_kind import FunderForm, RequestKindChangeView, ReviewKindChangeView
 from training.charter.backoffice.signed_documents import SignatureScanView, scan_link
+from training.charter.ledger import SignedLine, get_signed_lines
 from training.charter.models import CharterText, Funder, FundingLine
 from training.charter.services import funders as services
 
@@ -81,7 +84,13 @@ class FunderInspectView(RecordInspectView):
         return notices
 
     def get_sections(self):
-        return [*super().get_sections(), self.signatures(), self.get_funding_listing()]
+        signed_lines = get_signed_lines(funder=self.object)
+        return [
+            *super().get_sections(),
+            self.signatures(),
+            self.get_funding_listing(signed_lines),
+            *payments.build_invoices_sections(signed_lines.values(), self.request.user),
+        ]
 
     def signatures(self) -> TableSection:
         rows = [
@@ -96,7 +105,7 @@ class FunderInspectView(RecordInspectView):
         headings = ["Charte", "Signée le", "Signataire", "Exemplaire"]
         return TableSection("Signatures de la charte", headings, rows, "Aucune.")
 
-    def get_funding_listing(self) -> TableSection:
+    def get_funding_listing(self, signed_lines: dict[str, SignedLine]) -> TableSection:
         """List the latest version of each of the funder's funding lines."""
         lines = FundingLine.objects.filter(funder=self.object).select_related("charter__course")
         latest = {}
@@ -108,12 +117,22 @@ class FunderInspectView(RecordInspectView):
                 str(line.charter.year),
                 line.purpose,
                 euros(line.amount),
+                payments.describe_payment(line, signed_lines.get(line.reference)),
+                self.link_to_invoicing(line, signed_lines.get(line.reference)),
             ]
             for line in sorted(latest.values(), key=lambda line: (-line.charter.year, line.pk))
         ]
         return TableSection(
-            "Financements", ["Formation", "Année", "Objet", "Montant"], rows, "Aucun financement."
+            "Financements",
+            ["Formation", "Année", "Objet", "Montant", "Paiement", "Actions"],
+            rows,
+            "Aucun financement.",
         )
+
+    def link_to_invoicing(self, line: FundingLine, signed: SignedLine | None) -> str:
+        if not payments.can_invoice(line, signed, self.request.user):
+            return ""
+        return link("Facturer", reverse("fundingcharter:invoice", args=[line.pk]))
 
 
 class FunderFilterSet(WagtailFilterSet):

@@ -6,7 +6,9 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 
 from cms.backoffice.transitions import ActionView
+from cms.core.french import euros
 from training.charter.backoffice import forms
+from training.charter.ledger import LineAccount, get_line_accounts
 from training.charter.models import FundingCharter, FundingLine, ProgrammeInterest
 from training.charter.services import funding, interests
 
@@ -52,6 +54,23 @@ class FollowLineView(CharterRowActionView):
     success_message = "le suivi est enregistré."
     consequences = ["Ces informations restent internes : les modifier ne demande aucune signature."]
     edits_record = True
+
+    @cached_property
+    def account(self) -> LineAccount | None:
+        return get_line_accounts([self.row.charter.course_id]).get(self.row.reference)
+
+    def get_consequences(self):
+        if self.account is None:
+            return self.consequences
+        amounts = self.account.amounts
+        status = f"Le statut suit la facture : {euros(amounts.paid)} reçus sur {euros(amounts.invoiced)}."
+        return [status, *self.consequences]
+
+    def get_form(self, form_class=None):
+        form = super().get_form(form_class)
+        if self.account:
+            del form.fields["status"]
+        return form
 
     def get_form_kwargs(self):
         # The form gets its own copy of the row, because the service compares the input with the unmodified

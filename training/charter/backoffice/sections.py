@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import TYPE_CHECKING
@@ -18,8 +18,10 @@ from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.views.inspection import TableSection
 from cms.core.french import euros, format_count, format_list, french_date
 from training.charter.backoffice.missing_items import STEPS, describe_step, get_form_url, get_step_url
+from training.charter.backoffice.payments import can_invoice, describe_payment
 from training.charter.backoffice.row_actions import READ_DECLARATIONS_PERMISSION
 from training.charter.documents import format_interest, format_line_amount
+from training.charter.ledger import SignedLine
 from training.charter.legal_routes import describe_legal_route
 from training.charter.models import FundingCharter, ProgrammeInterest
 from training.charter.rules.completeness import UnmetRequirement
@@ -101,7 +103,9 @@ def _build_signature_row(charter: FundingCharter) -> list[str]:
     return [link, status_tag("À faire", Tone.WARNING), task]
 
 
-def build_funding_section(charter: FundingCharter, user: User) -> TableSection:
+def build_funding_section(
+    charter: FundingCharter, signed_lines: Mapping[str, SignedLine], user: User
+) -> TableSection:
     """List the funding lines under their funders' signed names, followed by the withdrawn lines."""
     lines = get_charter_lines(charter)
     funding = get_year_funding(charter, lines)
@@ -109,26 +113,51 @@ def build_funding_section(charter: FundingCharter, user: User) -> TableSection:
     can_change = not is_final and user.has_perm(CHANGE_PERMISSION)
     actions = [("fundingcharter:line", "Suivi")] if can_change else []
     payer_names = {line["reference"]: line["payer"] for line in funding}
-    rows = [
-        [
-            link_if_allowed(reverse("funder:inspect", args=[line.funder_id]), payer_names[line.reference]),
-            f"{line.get_category_display()} : {line.purpose}",
-            euros(line.amount),
-            line.agreement or "À indiquer",
-            describe_legal_route(line, route),
-            _render_action_links(actions, line.pk),
-        ]
-        for line, route in get_required_filings(lines)
-    ]
+    rows = []
+    for line, route in get_required_filings(lines):
+        signed = signed_lines.get(line.reference)
+        invoice_actions = [("fundingcharter:invoice", "Facturer")] if can_invoice(line, signed, user) else []
+        rows.append(
+            [
+                link_if_allowed(
+                    reverse("funder:inspect", args=[line.funder_id]), payer_names[line.reference]
+                ),
+                f"{line.get_category_display()} : {line.purpose}",
+                euros(line.amount),
+                describe_payment(line, signed),
+                line.agreement or "À indiquer",
+                describe_legal_route(line, route),
+                _render_action_links([*invoice_actions, *actions], line.pk),
+            ]
+        )
     can_record = can_change and charter.state == CharterState.PUBLISHED
     record_link = _render_action_links([("fundingcharter:recu", "Saisir le montant reçu")], charter.pk)
     for line in funding:
         if line["withdrawn"]:
-            action = record_link if can_record and Decimal(line["counted"]) else ""
+            signed = signed_lines[line["reference"]]
+            is_unexplained = Decimal(line["counted"]) > signed.invoiced
+            action = record_link if can_record and is_unexplained else ""
+            payment = describe_payment(signed.line, signed)
             rows.append(
-                [line["payer"], line["purpose"], format_line_amount(line), line["agreement"], "", action]
+                [
+                    line["payer"],
+                    line["purpose"],
+                    format_line_amount(line),
+                    payment,
+                    line["agreement"],
+                    "",
+                    action,
+                ]
             )
-    headings = ["Financeur", "Objet", "Montant", "Convention", "Démarche de l’entreprise", "Actions"]
+    headings = [
+        "Financeur",
+        "Objet",
+        "Montant",
+        "Paiement",
+        "Convention",
+        "Démarche de l’entreprise",
+        "Actions",
+    ]
     label = "Modifier le financement" if rows else "Ajouter un financeur"
     add_link = (label, get_form_url(charter, "financeurs")) if can_change else None
     return TableSection("Financements", headings, rows, "Aucun.", add_link=add_link)

@@ -7,6 +7,7 @@ from django.core.validators import MinValueValidator
 from django.db import models
 from django.db.models import F, Q
 
+from association.finance.models import Invoice
 from training.charter.models.charters import FundingCharter
 from training.charter.models.funders import Funder
 
@@ -107,3 +108,19 @@ class FundingLine(models.Model):
     def reference(self) -> str:
         """The identifier of the line in the public register, for example "FI00042"."""
         return f"FI{self.origin_id or self.pk:05d}"
+
+
+class FundingInvoice(models.Model):
+    """The tie between an invoice and the funding line that it charges. Its amounts stay in the ledger."""
+
+    #: The first version of the line. It is signed, so no amendment changes or deletes it.
+    line = models.ForeignKey(FundingLine, models.PROTECT, related_name="+", verbose_name="financement")
+    invoice = models.OneToOneField(Invoice, models.CASCADE, related_name="funding", verbose_name="facture")
+
+    class Meta:
+        verbose_name = "facture d’un financement"
+        verbose_name_plural = "factures des financements"
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"{self.invoice}, {self.line.reference}"

@@ -14,6 +14,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from training.charter import register
 from training.charter.companies import get_named_companies
+from training.charter.ledger import get_ledger_amounts
 from training.charter.models import (
     CharterText,
     Funder,
@@ -108,9 +109,13 @@ def get_year_funding(charter: FundingCharter, lines: list[FundingLine] | None = 
         lines = get_charter_lines(charter) if lines is None else lines
         own_lines = [_serialize_line(line) for line in lines]
     received = earlier.received | charter.received
+    merged = merge_earlier_lines(own_lines, earlier.lines)
+    was_signed = charter.is_signed or charter.version > 1
+    ledger = get_ledger_amounts([charter.course_id]) if merged and was_signed else {}
     funding = []
-    for line in merge_earlier_lines(own_lines, earlier.lines):
-        counted = get_counted_amount(line, received.get(line["reference"]))
+    for line in merged:
+        reference = line["reference"]
+        counted = get_counted_amount(line, received.get(reference), ledger.get(reference))
         funding.append(line | {"counted": _format_amount(counted)})
     return funding
 

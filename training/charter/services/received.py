@@ -1,7 +1,7 @@
 """The amounts actually received, which are published and counted once they are confirmed.
 
 One user enters them. The signer of the charter confirms them from their link, or another user does. Without a
-company's money or a signer, nobody has to.
+company's money or a signer, nobody has to. What is invoiced is not entered here: see ledger.py.
 """
 
 from __future__ import annotations
@@ -16,6 +16,7 @@ from django.utils import timezone
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, check_length
 from cms.core.french import euros
+from cms.core.modules import Module
 from cms.mail.services import queue_email
 from training.charter import register
 from training.charter.rules.checksum import compute_checksum
@@ -85,14 +86,15 @@ def record_received_amounts(
         ask_signer: E-mail the signer the link to confirm them, if can_ask_signer() allows it.
 
     Raises:
-        BusinessRuleError: The charter was never published, the source is empty, or no amount is new.
+        BusinessRuleError: The charter was never published, the source is empty, no amount is new, or an
+            invoice already answers for one.
     """
     charter = lock_charter(charter)
     check_can_record(charter)
     if not source.strip():
         raise BusinessRuleError("Indiquez le justificatif de ces montants.")
     lines = get_year_register_lines(charter)
-    known = {line.reference: line.received for line in lines}
+    known = {line.reference: line.noted for line in lines}
     noted = {
         reference: f"{Decimal(amount):.2f}"
         for reference, amount in received.items()
@@ -100,6 +102,9 @@ def record_received_amounts(
     }
     if not noted:
         raise BusinessRuleError("Aucun montant n’a été modifié.")
+    for line in lines:
+        if line.reference in noted:
+            _check_not_invoiced(line, Decimal(noted[line.reference]))
     if noted == charter.received_pending and timezone.now() - charter.updated_at < RESEND_DELAY:
         return charter
     has_company = any(line.industry for line in lines if line.reference in noted)
@@ -117,6 +122,17 @@ def record_received_amounts(
     if ask_signer and can_ask_signer(charter, user):
         _ask_signer(charter, user)
     return charter
+
+
+def _check_not_invoiced(line: register.RegisterLine, amount: Decimal) -> None:
+    """Refuse a total that the invoices of its line cover, unless it lowers one that was typed before."""
+    if line.ledger is None or not line.ledger.invoiced or amount > line.ledger.invoiced:
+        return
+    if line.noted is None or amount > line.noted:
+        raise BusinessRuleError(
+            f"{line.payer} : {euros(line.ledger.invoiced)} sont facturés. Enregistrez ce paiement sur la "
+            f"facture, dans le module « {Module.BILLING.label} » : le registre le reprendra."
+        )
 
 
 def _ask_signer(charter: FundingCharter, user: User | None) -> None:
