@@ -121,10 +121,10 @@ def open_checkout(seat, amount=100, **fields):
     )
 
 
-def pay_by_card(seat):
-    """Record, as the ledger does once HelloAsso confirms it, the payment of all that a purchase owes."""
+def pay_by_card(seat, amount=None):
+    """Record, as the ledger does once HelloAsso confirms it, a payment: by default, all that is owed."""
     fee = reload(seat).fee
-    checkout = open_checkout(seat, card.get_card_offer(fee).amount_due)
+    checkout = open_checkout(seat, amount or card.get_card_offer(fee).amount_due)
     invoice = card.invoice_paid_purchase(fee.pk)
     values = {"amount": checkout.amount, "received_on": today(), "means": "helloasso", "reference": "n° 1"}
     if invoice.pk:

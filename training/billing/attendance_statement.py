@@ -54,7 +54,7 @@ class StatementRow:
         if self.certificate:
             return "Complète" if self.certificate.hours >= session.hours else "Partielle"
         if self.seat.is_cancelled_late:
-            return "Annulée hors délai, due"
+            return self.seat.state_on_order
         if self.seat.state in State.withdrawn():
             return "Annulée"
         return "Non saisie" if self.seat.state in State.upcoming() else "Absence"

@@ -19,8 +19,8 @@ from training.billing.models import Fee
 from training.billing.payer_fields import FIRST_PERSON_PAYER_CHOICES, PayerFields
 from training.catalogue.models import Course, CourseSession
 from training.registration.forms import CanonicalEmailField, ColleagueForm, NameField
-from training.registration.models import SignUpRequest
-from training.registration.question_fields import QuestionFields, get_questions
+from training.registration.models import Question, SignUpRequest
+from training.registration.question_fields import QuestionFields, get_offered_options, get_questions
 from training.registration.rules.people_lists import ListedPerson, read_people_list
 from training.registration.rules.seats import MAX_PEOPLE_PER_ORDER
 from training.registration.services.options import count_places_taken, sum_prices
@@ -124,21 +124,26 @@ def get_line_prefix(key: str) -> str:
 
 
 def add_lines(
-    data: MultiValueDict, keys: list[str], people: Sequence[ListedPerson], copied: Sequence[str]
+    data: MultiValueDict, keys: list[str], people: Sequence[ListedPerson], questions: Sequence[Question]
 ) -> list[str]:
     """Add people to the data of an order, and return its line keys. Blank lines give way to listed people.
 
-    Args:
-        copied: The fields that start as on the last line, since colleagues mostly make the same choices.
+    Colleagues mostly make the same choices, so each starts with the profession, the ticket and the free
+    options of the last line. A paid option is only ever ticked by whoever orders.
     """
     source = get_line_prefix(keys[-1])
+    copied = {name: data.getlist(f"{source}{name}") for name in ("profession", "ticket_type")}
+    for question in questions:
+        name = f"question_{question.pk}"
+        free = {str(option.pk) for option in get_offered_options(question) if not option.price}
+        copied[name] = [value for value in data.getlist(f"{source}{name}") if str(value) in free]
     next_key = max(map(int, keys)) + 1
     if any(person.last_name for person in people):
         keys = [key for key in keys if _has_name(data, key)]
     for number, person in enumerate(people, next_key):
         prefix = get_line_prefix(str(number))
-        for name in copied:
-            if values := data.getlist(f"{source}{name}"):
+        for name, values in copied.items():
+            if values:
                 data.setlist(f"{prefix}{name}", values)
         for name, value in person._asdict().items():
             if value:
@@ -183,9 +188,7 @@ class OrderForm(PayerFields, HoneypotForm):
         data = data.copy()
         questions = get_questions(session)
         if listed or "add" in data:
-            copied = ["profession", "ticket_type"]
-            copied += [f"question_{question.pk}" for question in questions if question.has_options]
-            keys = add_lines(data, keys, listed or [ListedPerson()], copied)
+            keys = add_lines(data, keys, listed or [ListedPerson()], questions)
         self.left_out = max(len(keys) - MAX_PEOPLE_PER_ORDER, 0) if listed else 0
         data.setlist("line_keys", keys[:MAX_PEOPLE_PER_ORDER])
         shared: dict[str, Any] = {

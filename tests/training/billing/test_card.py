@@ -22,15 +22,12 @@ from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.factories import create_person
 from tests.shared_fixtures import shared_fixture
-from tests.training.billing.helpers import create_employer
 from tests.training.billing.test_corrections import assert_books_balance
 from tests.training.factories import create_session
 from tests.training.registration.helpers import (
     FEE,
-    OFFICE,
     create_confirmed_order,
     create_professional,
-    verify_email,
 )
 from training.billing.backoffice.detail_sections import PricePart, SalesPart, get_billing_statuses
 from training.billing.backoffice.session_sales import SessionSalesView
@@ -281,11 +278,10 @@ def test_credited_or_cancelled_seat_is_not_shown_as_owed(event, client):
 
 
 def test_return_page_thanks_for_a_payment_before_it_explains_the_unbilled_part(helloasso, event, client):
-    person = create_person(first_name="Anne", last_name="Martin", email="martin@chu.invalid")
-    register(session=event, person=person, fee={"payer": "person"})
     order = create_confirmed_order(event, "Martin", "Aubry", fee=FEE | {"by_card": True})
     link = how_to_pay(order=order).card.link
     start(link.target)
+    cancel(registration=order.registrations.earliest("pk"), reason="work")
     helloasso.pay()
     page = client.post(link.path, follow=True).text
     assert page.index("Paiement reçu") < page.index("ne sont pas facturés")
@@ -384,81 +380,14 @@ def register_nurse(event, name="Martin", fee=None):
     return register(session=event, person=person, fee=fee or {"payer": "person"})[0]
 
 
-def order_by_card(helloasso, event, *names, fee=FEE, **fields):
-    order = create_confirmed_order(event, *names, fee=fee | {"by_card": True}, **fields)
-    pay_by_card(helloasso, how_to_pay(order=order).card.link.target)
-    return order
-
-
-def answer(order, own, accept=True):
-    answer_claim(claim=order.registrations.get(person=own.person), accept=accept)
-
-
-def assert_paid_once(order, total):
-    payment = how_to_pay(order=order)
-    assert [(link.target.total, link.target.outstanding) for link in payment.invoices] == [(total, 0)]
-    assert payment.card.amount_due == 0
-
-
-@pytest.mark.parametrize(
-    ("own_seat", "names"),
-    [("invoiced", ["Martin"]), ("paid", ["Martin", "Aubry"])],
-)
-def test_card_payment_of_an_order_settles_the_seat_that_joins_it(helloasso, event, own_seat, names):
+def test_card_is_not_charged_for_somebody_who_has_a_seat_until_it_joins_the_order(helloasso, event, client):
     own = register_nurse(event)
-    if own_seat == "invoiced":
-        invoice_by_staff(event)
-    if own_seat == "paid":
-        pay_by_card(helloasso, own.fee)
-    order = order_by_card(helloasso, event, *names)
-    answer(order, own)
-    assert_paid_once(order, 180 * len(names))
-    assert get_refunds() == ([(own.person, 180)] if own_seat == "paid" else [])
-    assert card.get_own_credit(own) == (180 if own_seat == "paid" else 0)
-    invoice = how_to_pay(order=order).invoices[0].target
-    assert "Facture acquittée" in parse_pdf(get_invoice_pdf(invoice)).text
+    order = create_confirmed_order(event, "Martin", "Aubry", fee=FEE | {"by_card": True})
+    assert "La carte ne règle que" in client.get(OrderLink(order).path).text
+    pay_by_card(helloasso, how_to_pay(order=order).card.link.target)
+    assert (Payment.objects.get().amount, get_refunds()) == (180, [])
+    answer_claim(claim=order.registrations.get(person=own.person), accept=True)
+    [link] = how_to_pay(order=order).invoices
+    assert (link.target.total, link.target.outstanding) == (360, 180)
     Fee.objects.filter(registration__state="cancelled").delete()  # The claim is never billed.
     assert_books_balance()
-
-
-def test_card_payment_of_an_order_settles_the_claim_that_becomes_a_seat(helloasso, event):
-    own = register_nurse(event)
-    order = order_by_card(helloasso, event, "Martin")
-    cancel(registration=own, reason="mistake")
-    assert_paid_once(order, 180)
-
-
-@pytest.mark.parametrize("is_representative", [False, True])
-def test_seat_that_joins_goes_on_the_account_that_the_card_paid_for(helloasso, event, is_representative):
-    hospital, director = create_employer()
-    verify_email(director.user, OFFICE if is_representative else "direction@exemple.invalid")
-    own = register_nurse(event)
-    order = order_by_card(helloasso, event, "Martin", organisation=hospital, fee={"payer": "employer"})
-    answer(order, own)
-    assert_paid_once(order, 180)
-    account = hospital if is_representative else None
-    assert (Invoice.objects.get().organisation, Payment.objects.get().organisation) == (account, account)
-
-
-def test_declined_line_that_a_card_paid_is_to_refund(helloasso, event, client, admin_user):
-    own = register_nurse(event)
-    order = order_by_card(helloasso, event, "Martin", "Aubry")
-    assert SalesPart(event, admin_user).amounts["to_refund"] == 0
-    assert "vous remboursera" not in client.get(OrderLink(order).path).text
-    answer(order, own, accept=False)
-    assert get_refunds() == [(None, 180)]
-    assert SalesPart(event, admin_user).amounts["to_refund"] == 180
-    page = client.get(OrderLink(order).path).text
-    assert "vous remboursera 180,00" in page
-    assert "enverra la facture" not in page
-    assert "vous remboursera 180,00" in " ".join(get_emails_to(OFFICE)[-1].text.split())
-
-
-def test_credited_invoice_of_a_seat_that_joined_leaves_the_other_claims_to_pay(helloasso, event):
-    own = register_nurse(event)
-    invoice_by_staff(event)
-    register_nurse(event, "Aubry")
-    order = create_confirmed_order(event, "Martin", "Aubry", fee=FEE | {"by_card": True})
-    answer(order, own)
-    assert Invoice.objects.with_balance().get(lines__seat__registration=own).credited == 180
-    assert how_to_pay(order=order).card.amount_due == 360

@@ -104,6 +104,14 @@ def test_pasted_list_adds_people_with_the_choices_of_the_last_one(congress):
     }
 
 
+def test_added_person_gets_the_workshop_of_the_last_one_but_not_her_paid_lunch(congress):
+    workshop, lunch = (f"question_{option.question_id}" for option in (congress.food, congress.lunch))
+    data = build_order_data({workshop: congress.food.pk, lunch: [congress.lunch.pk]}, add="")
+    first, added = build_form(congress.session, data).lines
+    assert (first[lunch].value(), added[lunch].value()) == ([congress.lunch.pk], [])
+    assert added[workshop].value() == congress.food.pk
+
+
 def test_whoever_orders_can_leave_the_list_and_an_order_has_thirty_people_at_most(session):
     form = build_form(session, build_order_data({}, {}, {}, remove="1"))
     assert [line["last_name"].value() for line in form.lines] == NAMES[1:3]

@@ -20,11 +20,7 @@ from cms.core.french import ZERO_EUROS, elide, euros, format_count
 from cms.core.modules import is_available
 from training.billing.backoffice.prerequisites import list_invoicing_prerequisites
 from training.billing.models import Fee, InvoicedSeat
-from training.billing.services.card_credits import (
-    get_checkouts,
-    get_credit_held_for_claims,
-    get_payable_claims,
-)
+from training.billing.services.card_credits import get_checkouts
 from training.billing.services.corrections import get_misdated_invoices
 from training.billing.services.fees import fees_to_invoice, get_outdated_invoice_lines, get_session_invoices
 from training.billing.services.payers import UNKNOWN_PAYER_LABEL, get_session_payers
@@ -135,10 +131,7 @@ class SalesPart(DetailPart):
         return total
 
     def _sum_to_refund(self, invoices: list[Invoice]) -> Decimal:
-        """Add up the credit of the customers, up to what they were credited or overpaid by card here.
-
-        What an order paid for a claim is left out until the person has answered.
-        """
+        """Add up the credit of the customers, up to what they were credited or overpaid by card here."""
         credited: dict[tuple, Decimal] = defaultdict(Decimal)
         for invoice in invoices:
             if invoice.credited:
@@ -153,12 +146,7 @@ class SalesPart(DetailPart):
             by_card[_get_customer_key(payment)] += payment.credit
         for key, amount in by_card.items():
             refunds[key] = max(amount, refunds.get(key, ZERO_EUROS))
-        total = sum(refunds.values(), ZERO_EUROS)
-        if by_card:
-            claims = get_payable_claims().filter(session=self.record.pk)
-            for order_id in set(claims.values_list("order", flat=True)):
-                total -= get_credit_held_for_claims(order_id)
-        return total
+        return sum(refunds.values(), ZERO_EUROS)
 
     def sections(self):
         if not any(self.amounts.values()) and not self.payers:

@@ -23,7 +23,12 @@ from training.billing.rules import ELIGIBLE_STATES_BY_KIND, BillingDocumentKind
 from training.billing.services.corrections import get_misdated_invoices, replace_misdated_invoice
 from training.billing.services.fees import fees_to_invoice, get_session_invoices
 from training.billing.services.issuing import count_documents, issue_all
-from training.billing.services.payers import Payer, get_payer_warnings, get_session_payers
+from training.billing.services.payers import (
+    Payer,
+    get_keys_ordered_by_representative,
+    get_payer_warnings,
+    get_session_payers,
+)
 from training.catalogue.models import CourseSession
 from training.registration.models import Registration
 from training.registration.rules.signed_documents import SignedDocumentKind
@@ -90,6 +95,10 @@ class SessionSalesView(ActionView):
     @cached_property
     def payer_warnings(self) -> dict[Fee, str]:
         return get_payer_warnings(self.payers)
+
+    @cached_property
+    def keys_ordered_by_representative(self) -> set[str]:
+        return get_keys_ordered_by_representative(self.payers)
 
     @cached_property
     def claims(self) -> list[Registration]:
@@ -171,8 +180,12 @@ class SessionSalesView(ActionView):
                     f"cette commande nomme aussi {claim.name_for_payer}, qui a déjà une inscription et n’a "
                     "pas encore répondu. Attendez sa réponse, car sa place peut s’ajouter à la facture."
                 )
-        if payer.is_named_by_stranger:
-            return "ce payeur a été indiqué par une personne inconnue du réseau. Vérifiez-le, puis cochez-le."
+        if payer.is_named_by_stranger and payer.key not in self.keys_ordered_by_representative:
+            if payer.fees[0].registration.order_id:
+                origin = "dans une commande dont l’adresse n’est pas connue comme celle d’un représentant"
+            else:
+                origin = "pour une personne dont l’identité n’est pas vérifiée"
+            return f"ce payeur a été indiqué {origin}. Vérifiez-le, puis cochez-le."
         if any(fee in self.payer_warnings for fee in payer.fees):
             return "vérifiez ce payeur, puis cochez-le."
         return ""

@@ -3,9 +3,6 @@
 A purchase is one person who pays for themselves, even inside an order, or the rest of an order. Its first fee
 stands for it. The invoice is issued when the money arrives, so an abandoned checkout leaves nothing in the
 ledger.
-
-A card also pays the claims of an order (see order_claims.py), or its amount would tell who is registered
-already. They are never invoiced: their price is a credit, which is refunded unless the seat joins the order.
 """
 
 from __future__ import annotations
@@ -30,7 +27,7 @@ from cms.core.errors import get_refusal
 from cms.links.tokens import PersonalLink
 from training.billing.models import Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
-from training.billing.services.card_credits import get_checkouts, get_order_card_payments, get_payable_claims
+from training.billing.services.card_credits import get_checkouts, get_order_card_payments
 from training.billing.services.fees import can_take_cards, fees_to_invoice, get_order_fees, get_order_payer
 from training.billing.services.issuing import build_customer, issue
 from training.billing.services.payers import Payer, get_session_payers
@@ -142,34 +139,13 @@ def _get_order_invoices(order: SignUpRequest) -> QuerySet[Invoice]:
     return Invoice.objects.filter(lines__seat__in=seats.filter(is_first_payer | is_present_payer))
 
 
-def _get_claims_payer(fee: Fee) -> Payer | None:
-    """Return the payer of an order with only its claims, if a card could pay them were they real seats.
-
-    They stop counting once the order has been paid or invoiced.
-    """
-    if not (fee.registration.order_id and fee.is_flat and can_take_cards()):
-        return None
-    fees = Fee.objects.filter(purchase_q(fee))
-    claimed = fees.filter(registration__in=get_payable_claims())
-    if not claimed.exists():
-        return None
-    invoiced = InvoicedSeat.objects.filter(registration__fee__in=fees).exclude(payer_kind=Fee.Payer.PERSON)
-    if invoiced.exists() or get_card_payments(fee).exists():
-        return None
-    payers = get_session_payers(fee.registration.session, Q(pk__in=claimed), with_withdrawn=True)
-    return next((payer for payer in payers if not payer.missing_details_message), None)
-
-
 def get_card_offer(fee: Fee) -> CardOffer:
     """Return what a card can pay for the purchase that a fee is part of."""
     payer = get_card_payer(fee)
     fees = payer.get_fees_to_list(BillingDocumentKind.INVOICE) if payer else []
-    claims_payer = _get_claims_payer(fee)
-    claimed = claims_payer.fees if claims_payer else []
-    deadlines = [owed.card_deadline for owed in (*fees, *claimed) if owed.card_deadline]
-    amounts = [owed.amount_due for owed in fees] + [claim.price for claim in claimed]
+    deadlines = [owed.card_deadline for owed in fees if owed.card_deadline]
     return CardOffer(
-        amount_due=sum(amounts, Decimal(0)),
+        amount_due=sum((owed.amount_due for owed in fees), Decimal(0)),
         deadline=min(deadlines, default=None),
         link=SeatPaymentLink(fee),
     )
@@ -214,7 +190,7 @@ def invoice_paid_purchase(pk: int) -> Invoice | None:
         )
         send_invoice_later(get_purchase_invoices(fee)[0])  # It leaves once the payment is recorded.
     if order:
-        buyer = _build_order_buyer(order, _get_claims_payer(fee))
+        buyer = _build_order_buyer(order, fee)
     else:
         name = person.formal_name if person else "Personne effacée"
         buyer = Invoice(source=Source.TRAINING, customer_name=name, person=person)
@@ -227,8 +203,10 @@ def _is_placed_by_representative(order: SignUpRequest, payer: Payer) -> bool:
     return any(is_placed_by_employer(order, payer.organisation, address.user) for address in addresses)
 
 
-def _build_order_buyer(order: SignUpRequest, payer: Payer | None) -> Invoice:
+def _build_order_buyer(order: SignUpRequest, fee: Fee) -> Invoice:
     """Return an unsaved invoice that names the customer of an order as its real invoice would."""
+    payers = get_session_payers(fee.registration.session, purchase_q(fee), with_withdrawn=True)
+    payer = next((payer for payer in payers if not payer.missing_details_message), None)
     buyer = Invoice(source=Source.TRAINING, customer_name=str(payer or order.ordered_by))
     if payer and _is_placed_by_representative(order, payer):
         buyer.organisation = build_customer(payer).organisation
@@ -245,9 +223,8 @@ def release_unpaid_seats() -> None:
     event has started, if its holder has checked in, or if a card can no longer pay it.
     """
     now = timezone.now()
-    looks_confirmed = Q(registration__state=State.CONFIRMED) | Q(registration__ordered_state=State.CONFIRMED)
     overdue = SeatPaymentLink.get_queryset().filter(
-        looks_confirmed, card_deadline__lt=now, registration__session__starts_at__gt=now
+        registration__state=State.CONFIRMED, card_deadline__lt=now, registration__session__starts_at__gt=now
     )
     for fee in overdue.order_by("pk"):
         open_checkouts = get_checkouts(Fee.objects.filter(purchase_q(fee))).open()
@@ -262,14 +239,16 @@ def release_unpaid_seats() -> None:
 
 
 def _release(fee: Fee) -> bool:
-    """End an unpaid seat or claim that a card could still pay, and return whether it has ended."""
+    """End an unpaid seat that a card could still pay, and return whether it has ended.
+
+    The claims of its order end too: nobody must be asked to join an order that was abandoned.
+    """
     reason = Registration.CancellationReason.UNPAID
-    if fee.registration.state == State.CONFIRMED:
-        if get_card_payer(fee) is None:
-            return False
-        return not get_refusal(cancel, registration=fee.registration, reason=reason, by_staff=True)
-    payer = _get_claims_payer(fee)
-    if payer is None or fee not in payer.fees:
+    if get_card_payer(fee) is None:
         return False
-    close_claim(fee.registration, reason, None)
+    if get_refusal(cancel, registration=fee.registration, reason=reason, by_staff=True):
+        return False
+    if is_paid_with_order(fee):
+        for claim in Registration.objects.awaiting_answer().filter(order=fee.registration.order_id):
+            close_claim(claim, reason, None)
     return True

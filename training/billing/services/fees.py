@@ -63,8 +63,7 @@ def create_fee(
     if price:
         course = registration.session.course
         details = dict(payer_details or {})
-        looks_seated = registration.holds_seat or registration.ordered_state == State.CONFIRMED
-        awaits_card = details.pop("by_card", False) and looks_seated and can_take_cards()
+        awaits_card = details.pop("by_card", False) and registration.holds_seat and can_take_cards()
         paid_options = [option for option in registration.options.all() if option.price]
         terms = {
             "options_price": sum(option.price for option in paid_options),

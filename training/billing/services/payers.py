@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING
 from django.db.models import Q, prefetch_related_objects
 
 from association.finance.models import FinanceSettings, InvoiceLine
+from association.membership.representatives.models import Representative
 from association.organisations.models import Organisation
-from association.people.models import Affiliation, Person
+from association.people.models import Affiliation, Person, PersonEmail
 from association.people.rules.names import TITLE_PATTERN, make_person_name_key
 from cms.core.french import ZERO_EUROS, elide
 from training.billing.content import get_session_details
@@ -19,6 +20,7 @@ from training.billing.models import OWED_FEES, BillingDocument, BillingDocumentL
 from training.billing.rules import BillingDocumentKind
 from training.charter.companies import CompanySeat, get_company_seats
 from training.charter.rules.checksum import compute_checksum
+from training.registration.models import SignUpRequest
 from training.registration.rules.lifecycle import State
 
 if TYPE_CHECKING:
@@ -100,7 +102,7 @@ class Payer:
 
     @property
     def is_named_by_stranger(self) -> bool:
-        """Whether a person unknown to the network named this employer or fund, which got no document yet."""
+        """Whether this employer or fund, which got no document yet, pays for somebody who is unverified."""
         return self.person is None and any(
             fee.registration.participant.has_self_declared_identity and not self.has_document_for(fee)
             for fee in self.fees
@@ -247,6 +249,24 @@ def _get_issued_lines(
         if (is_changed or holder != line.registration_id) and not document.replaced_by_id:
             outdated.add(document)
     return lines_by_registration, outdated
+
+
+def get_keys_ordered_by_representative(payers: Collection[Payer]) -> set[str]:
+    """Return the keys of the payers whose order was confirmed from a representative's own address."""
+    order_ids = {payer.key: payer.fees[0].registration.order_id for payer in payers if payer.organisation}
+    if not any(order_ids.values()):
+        return set()
+    emails = dict(SignUpRequest.objects.filter(pk__in=order_ids.values()).values_list("pk", "email"))
+    addresses = PersonEmail.objects.trusted().filter(address__in=emails.values())
+    terms = Representative.objects.authorised().filter(person__emails__in=addresses)
+    represented = set(terms.values_list("person__emails__address", "organisation"))
+    keys = set()
+    for payer in payers:
+        if payer.organisation and (order_id := order_ids[payer.key]):
+            employer_ids = (payer.organisation.pk, payer.organisation.parent_id)
+            if any((emails[order_id], pk) in represented for pk in employer_ids):
+                keys.add(payer.key)
+    return keys
 
 
 def get_payer_warnings(payers: Collection[Payer]) -> dict[Fee, str]:

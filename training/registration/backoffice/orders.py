@@ -153,8 +153,9 @@ class AnswerClaimView(OrderActionView):
         seat = order_claims.get_claimed_seat(claim)
         if seat is None or not (seat.agreed_price or claim.agreed_price):
             return []
-        others = claim.order.registrations.holding().select_related("fee")
-        total = sum(line.agreed_price for line in others) + seat.agreed_price
+        others = [line for line in order_claims.get_lines_for_orderer(claim.order) if line != claim]
+        total = order_claims.sum_order(line for line in others if line.pk != claim.replaces_id)
+        total += seat.agreed_price
         return [
             f"Sa place coûte {euros(seat.agreed_price)}, et la commande prévoyait "
             f"{euros(claim.agreed_price)} pour elle. Avec sa place, le total de la commande sera de "

@@ -20,6 +20,7 @@ from training.registration.querysets import RegistrationQuerySet
 from training.registration.rules.lifecycle import State
 
 TRANSFERRED_LABEL = "Place transférée"
+LATE_CANCELLATION_LABEL = "Annulée hors délai, due"
 
 
 class Registration(models.Model):
@@ -260,6 +261,11 @@ class Registration(models.Model):
         return self.state_for_participant
 
     @property
+    def state_on_order(self) -> str:
+        """The state as the author of the order reads it, with the reason why a cancelled line has a price."""
+        return LATE_CANCELLATION_LABEL if self.is_cancelled_late else self.state_beside_name
+
+    @property
     def state_for_staff(self) -> str:
         """The state, in which a seat that went to a colleague is not called a cancellation."""
         is_transferred = self.cancellation_reason == self.CancellationReason.REPLACED
@@ -283,6 +289,11 @@ class Registration(models.Model):
     def is_cancelled_late(self) -> bool:
         """Whether the registration has ended after the deadline, which leaves its flat price owed."""
         return hasattr(self, "fee") and self.fee.is_cancelled_late
+
+    @property
+    def is_charged(self) -> bool:
+        """Whether its price counts in the total of an order."""
+        return bool(self.agreed_price) and (self.holds_seat or self.is_cancelled_late)
 
     @property
     def list_price(self) -> Decimal:

@@ -13,7 +13,7 @@ from django.utils.functional import cached_property
 from association.finance.models import Invoice
 from association.finance.services.files import get_invoice_pdf
 from cms.backoffice.private_files import generated_file_response
-from cms.core.errors import BusinessRuleError
+from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.french import elide, euros
 from cms.core.modules import is_available
 from cms.links.views import PersonalLinkMixin
@@ -148,9 +148,14 @@ class OrderView(PersonalLinkMixin, SignUpPage):
     def chosen(self) -> Registration | None:
         """The registration to change, replace or cancel."""
         pk = self.request.GET.get("personne")
-        return next(
-            (row for row in self.registrations if str(row.pk) == pk and row.state in State.upcoming()), None
-        )
+        upcoming = [row for row in self.registrations if row.state in State.upcoming()]
+        return next((row for row in (*upcoming, *self.refillable) if str(row.pk) == pk), None)
+
+    @cached_property
+    def refillable(self) -> list[Registration]:
+        """The lines that were cancelled late, and for which somebody else can still be named."""
+        late = [row for row in self.registrations if row.is_cancelled_late]
+        return [row for row in late if not get_refusal(order_amendments.check_can_refill, row)]
 
     @cached_property
     def can_correct_payer(self) -> bool:
@@ -171,7 +176,7 @@ class OrderView(PersonalLinkMixin, SignUpPage):
     @cached_property
     def choices_form(self) -> QuestionFields | None:
         """The ticket and options of the chosen person. The answers that they typed are theirs alone."""
-        if self.chosen is None or self.session.has_started():
+        if self.chosen is None or self.chosen.is_cancelled_late or self.session.has_started():
             return None
         form = QuestionFields(
             self.request.POST if "choose" in self.request.POST else None,
@@ -182,26 +187,22 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         return form if form.fields else None
 
     def get_people_context(self, form: forms.Form | None) -> dict:
-        charged = [
-            row
-            for row in self.registrations
-            if row.agreed_price and (row.holds_seat or row.fee.is_cancelled_late)
-        ]
         chosen = self.chosen
         is_own = chosen is not None and not is_paid_outside_order(chosen)
+        is_refill = chosen in self.refillable
         can_replace = chosen is not None and is_own and replacing.can_be_replaced_without_staff(chosen)
         can_cancel = chosen is not None and is_own and cancelling.can_cancel_online(chosen)
         is_late = chosen is not None and cancelling.is_late_for_refund(chosen)
         is_confirmed = chosen is not None and chosen.state == State.CONFIRMED
         needs_staff = not can_cancel or (is_confirmed and not can_replace)
-        total = sum(row.agreed_price for row in charged)
+        total = order_claims.sum_order(self.registrations)
         documents = get_order_documents(self.order)
         invoices = [document for document in documents if isinstance(document, Invoice)]
-        invoiced = sum(invoice.total for invoice in invoices if is_in_force(invoice))
+        invoiced = sum(invoice.total - invoice.credited for invoice in invoices if is_in_force(invoice))
         return {
             "registrations": self.registrations,
             "partly_present_ids": certificates.get_partly_present_ids(self.order),
-            "charged": charged,
+            "refillable": self.refillable,
             "open_states": State.upcoming() if self.can_amend else (),
             "total": total,
             "is_invoiced_for_less": 0 < invoiced < total,
@@ -213,10 +214,10 @@ class OrderView(PersonalLinkMixin, SignUpPage):
             "is_correcting_payer": isinstance(form, OrderPayerForm),
             "chosen": chosen,
             "choices_form": self.choices_form,
-            "can_replace": can_replace,
+            "can_replace": can_replace or is_refill,
             "is_late": is_late,
-            "can_cancel": can_cancel,
-            "needs_staff": needs_staff,
+            "can_cancel": can_cancel and not is_refill,
+            "needs_staff": needs_staff and not is_refill,
         }
 
     def amend(self, form: forms.Form | None) -> bool:

@@ -22,7 +22,11 @@ from training.registration.rules.lifecycle import RegistrationTransition, State
 from training.registration.services import attendance, order_claims, orders, seats, waiting_list
 from training.registration.services.notifications import get_cancellation_deadline
 from training.registration.services.options import Actor, apply_change, check_places_left, plan_change
-from training.registration.services.order_notifications import notify_payers_and_orderers, send_order_summary
+from training.registration.services.order_notifications import (
+    notify_late_cancellation,
+    notify_payers_and_orderers,
+    send_order_summary,
+)
 from training.registration.services.registering import add_to_order_documents, check_session_not_started
 from training.registration.services.transitions import (
     apply_transition,
@@ -45,6 +49,7 @@ def cancel(
     registration: Registration,
     reason: str,
     by_staff: bool = False,
+    by_orderer: bool = False,
     keeps_fee: bool = False,
     user: User | None = None,
 ) -> Registration:
@@ -55,6 +60,7 @@ def cancel(
     Args:
         reason: A value of the `cancellation_reason` field.
         by_staff: Ignore the deadline, and so waive a flat price.
+        by_orderer: The author of its order asks for it. Otherwise they are told if its price stays owed.
         keeps_fee: With `by_staff`, do not waive a flat price after the deadline.
 
     Raises:
@@ -92,6 +98,8 @@ def cancel(
     if reason != CancellationReason.DECLINED:
         take_up_claim(registration, had_seat=had_seat, user=user)
     waiting_list.update(session, user=user)
+    if notify and not by_orderer:
+        notify_late_cancellation(registration)
     return registration
 
 

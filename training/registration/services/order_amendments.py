@@ -8,11 +8,10 @@ from typing import TYPE_CHECKING, Any
 from django.db import transaction
 
 from cms.core import audit
-from cms.core.errors import BusinessRuleError
+from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.french import elide, euros
 from cms.mail.services import same_mailbox_q
 from training.billing.models import BillingDocument, Fee
-from training.billing.services.card_credits import get_card_refund
 from training.billing.services.corrections import get_documents_in_force, reissue_documents
 from training.billing.services.fees import PAYER_DETAIL_FIELDS, correct_fee, get_order_fees, save_order_payer
 from training.registration.models import Option, Registration, SignUpRequest
@@ -205,8 +204,6 @@ def answer_claim(
     if not accept:
         order_claims.close_claim(claim, CancellationReason.DECLINED, user)
         news = f"{claim.name_for_payer} ne fait plus partie de votre commande : rien n’est dû pour sa place."
-        if refund := get_card_refund(order.pk):
-            news += f" Le réseau vous remboursera {euros(refund)}."
     elif _belongs_to_third_party(seat):
         way_out = "annulez l’inscription actuelle, et la place commandée la remplacera"
         if not by_staff:
@@ -309,7 +306,7 @@ def cancel_line(*, line: Registration, user: User | None = None) -> None:
         order_claims.close_claim(line, CancellationReason.WORK, user)
     else:
         orders.check_pays_for(line)
-        cancelling.cancel(registration=line, reason=CancellationReason.WORK, user=user)
+        cancelling.cancel(registration=line, reason=CancellationReason.WORK, by_orderer=True, user=user)
     orders.reissue_if_possible(line, "Inscription annulée", user)
 
 
@@ -320,9 +317,36 @@ def replace_line(
     """Give a line to somebody else at the request of the order's author. A claim has no seat to pass on."""
     line = lock_and_reload(line)
     orders.check_can_reissue_online(order)
+    if line.is_cancelled_late:
+        _refill_line(order, line, newcomer, user)
+        return
     if not order_claims.is_open_claim(line):
         replacing.replace_by_colleague(registration=line, newcomer=newcomer, order=order, user=user)
         return
     choices = {"ticket_type": line.ticket_type, "options": list(line.options.all()), "answers": line.answers}
     order_claims.close_claim(line, CancellationReason.DUPLICATE, user)
     add_to_order(order=order, line=OrderLine(newcomer, choices), instead_of=line, user=user)
+
+
+def check_can_refill(line: Registration) -> None:
+    """Raise BusinessRuleError unless an order can name somebody for a line that was cancelled late."""
+    check_open(line.session)
+    orders.check_pays_for(line)
+    successors = Registration.objects.filter(replaces=line)
+    if successors.not_withdrawn().exists() or successors.awaiting_answer().exists():
+        raise BusinessRuleError("Une autre personne est déjà inscrite à cette place.")
+
+
+def _refill_line(
+    order: SignUpRequest, line: Registration, newcomer: dict[str, Any], user: User | None
+) -> None:
+    """Add a person instead of one who cancelled late. The order owes only the new seat once it is confirmed.
+
+    The freed seat may have gone to the waiting list, so the newcomer signs up like anybody else.
+    """
+    check_can_refill(line)
+    Registration.objects.filter(replaces=line).update(replaces=None)  # An earlier newcomer has withdrawn.
+    options = list(line.options.filter(is_withdrawn=False))
+    options = [option for option in options if not get_refusal(check_places_left, line.session, [option])]
+    choices = {"ticket_type": line.ticket_type, "options": options, "replaces": line}
+    add_to_order(order=order, line=OrderLine(newcomer, choices), user=user)

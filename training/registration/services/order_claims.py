@@ -8,14 +8,17 @@ their own registration ends first, the claim becomes a real line: see `take_up_c
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
+from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from django.db.models import Q
 from django.utils import timezone
 
+from association.finance.models import InvoiceLine
 from cms.core import audit
-from training.billing.models import Fee
+from cms.core.french import ZERO_EUROS
+from training.billing.models import Fee, InvoicedSeat
 from training.billing.services.fees import create_fee
 from training.registration.models import Option, Registration, SignUpRequest
 from training.registration.rules.lifecycle import State
@@ -127,7 +130,8 @@ def get_lines_for_orderer(order: SignUpRequest) -> list[Registration]:
     """Return the lines of an order as its author sees them. They must not be saved.
 
     A claim has the state of a real line until it is answered. Once accepted, it gives way to the real seat.
-    Somebody who was replaced is listed only if their price stays owed, for want of a replacement.
+    Somebody who was replaced is listed only if their price stays owed, for want of a replacement. A late
+    cancellation that a credit note has waived reads as an ordinary one.
     """
     reasons = Registration.CancellationReason
     waiting = set(order.registrations.awaiting_answer().values_list("pk", flat=True))
@@ -136,7 +140,24 @@ def get_lines_for_orderer(order: SignUpRequest) -> list[Registration]:
     rows = rows.exclude(cancellation_reason=reasons.DUPLICATE, ordered_state="")
     rows = rows.select_related("session__course__sign_up_terms", "person", "fee", "ticket_type")
     lines = list(rows.prefetch_related("options__question").order_by("pk"))
+    late = [line for line in lines if line.is_cancelled_late]
+    waived = _get_waived_ids(late) if late else set()
     for line in lines:
         if line.pk in waiting:
             line.state = line.ordered_state
+        if line.pk in waived:
+            line.fee.is_cancelled_late = False
     return lines
+
+
+def _get_waived_ids(lines: Collection[Registration]) -> set[int]:
+    """Return the IDs of the lines that were invoiced, and that no invoice charges any more."""
+    seats = InvoicedSeat.objects.filter(registration__in=lines)
+    charged = seats.filter(line__in=InvoiceLine.objects.uncredited().filter(seat__in=seats).values("pk"))
+    waived = seats.exclude(registration__in=charged.values("registration"))
+    return set(waived.values_list("registration", flat=True))
+
+
+def sum_order(lines: Iterable[Registration]) -> Decimal:
+    """Return the total of some lines of an order, in euros: its seats, and its late cancellations."""
+    return sum((line.agreed_price for line in lines if line.is_charged), ZERO_EUROS)

@@ -8,13 +8,15 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 
 from association.people.models import Person
+from cms.core.french import elide, euros
 from cms.mail.services import queue_email
 from training.billing.content import get_session_details
+from training.billing.services.fees import get_order_fees
 from training.billing.services.sending import notify_payers
 from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.lifecycle import State
 from training.registration.services.guests import OrderLink
-from training.registration.services.order_claims import get_lines_for_orderer
+from training.registration.services.order_claims import get_lines_for_orderer, sum_order
 
 if TYPE_CHECKING:
     from training.catalogue.models import CourseSession
@@ -46,7 +48,7 @@ def send_order_summary(order: SignUpRequest, news: str = "") -> None:
     Args:
         news: A French sentence that says what somebody else has changed.
     """
-    lines = [line for line in get_lines_for_orderer(order) if line.state not in State.withdrawn()]
+    lines = get_lines_for_orderer(order)
     queue_email(
         kind="registration.order_summary",
         to=order.email,
@@ -56,11 +58,29 @@ def send_order_summary(order: SignUpRequest, news: str = "") -> None:
             "title": order.session.course.public_title(),
             "timetable": order.session.timetable,
             "news": news,
-            "lines": lines,
-            "total": sum(line.agreed_price for line in lines if line.holds_seat),
+            "lines": [line for line in lines if line.is_charged or line.state not in State.withdrawn()],
+            "total": sum_order(lines),
             "address": OrderLink(order).url,
         },
         reply_to=order.session.course.contact_email,
+    )
+
+
+def notify_late_cancellation(line: Registration) -> None:
+    """Tell the author of an order that it still pays a seat that has just been cancelled, if it does."""
+    order = line.order
+    fee = get_order_fees(order).filter(registration=line, is_cancelled_late=True).first() if order else None
+    if order is None or fee is None:
+        return
+    session = line.session
+    if session.status().accepts_registrations:
+        way_out = "nommez un collègue sur la page de votre commande"
+    else:
+        way_out = f"écrivez à {session.course.contact_email}"
+    send_order_summary(
+        order,
+        f"L’inscription {elide('de', line.name_for_payer)} a été annulée hors délai : son prix "
+        f"({euros(fee.price)}) reste dû. Pour que quelqu’un vienne à sa place, {way_out}.",
     )
 
 

@@ -208,7 +208,9 @@ def _replace_by_claim(
     terms = orders.get_order_terms(order)
     options = list(registration.options.all())
     reason = Registration.CancellationReason.REPLACED
-    cancelling.cancel(registration=registration, reason=reason, by_staff=True, keeps_fee=True, user=user)
+    cancelling.cancel(
+        registration=registration, reason=reason, by_staff=True, by_orderer=True, keeps_fee=True, user=user
+    )
     return order_claims.create_claim(
         order=order,
         person=person,

@@ -21,7 +21,6 @@ from training.billing.services.card import (
     get_own_credit,
     get_purchase_invoices,
 )
-from training.billing.services.card_credits import get_credit_held_for_claims
 from training.billing.services.fees import fees_to_invoice, get_order_fees
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.offer import OfferedCourse
@@ -133,8 +132,6 @@ class PaymentInstructions:
     credited: InvoiceLink | None = None
     #: The euros that an order paid and that no invoice uses.
     order_credit: Decimal = Decimal(0)
-    #: The part of `order_credit` that will pay the order's claims if they are accepted.
-    held_credit: Decimal = Decimal(0)
     is_flat: bool = False
     is_taken_over: bool = False
 
@@ -143,9 +140,9 @@ class PaymentInstructions:
         return FinanceSettings.current()
 
     @property
-    def order_refund(self) -> Decimal:
-        """The euros that the network owes back to an order."""
-        return self.order_credit - self.held_credit
+    def first_card_amount(self) -> Decimal:
+        """The euros that a card can pay now, or 0 once an invoice is in force."""
+        return self.card.amount_due if self.card and not self.invoices else Decimal(0)
 
     @property
     def has_history(self) -> bool:
@@ -192,7 +189,6 @@ def how_to_pay(
         invoices=[InvoiceLink(invoice) for invoice in invoices],
         credited=credited_link,
         order_credit=order_credit,
-        held_credit=get_credit_held_for_claims(order.pk) if order else Decimal(0),
         is_flat=fee.is_flat,
         is_taken_over=not order and fee.registration.replaces_id is not None,
     )

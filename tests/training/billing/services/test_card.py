@@ -5,7 +5,6 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from association.finance.services.invoices import issue_credit_note
 from tests import factories
 from tests.association.finance.factories import pay
 from tests.effects import record_effects
@@ -22,6 +21,7 @@ from tests.training.rows import (
     create_order,
     create_seat,
     issue_for,
+    join_order,
     list_queued,
     list_states,
     mark,
@@ -60,7 +60,7 @@ def test_purchase_is_one_person_who_pays_or_the_rest_of_her_order(event, now):
     create_claim(order, create_seat(event, "Gayraud"), "waiting")
     sent = create_seat(event, "Hugon", fee=EMPLOYER)
 
-    assert [get_amount(seat) for seat in (first, alone, own, sent)] == [205, 70, 100, 0]
+    assert [get_amount(seat) for seat in (first, alone, own, sent)] == [200, 70, 100, 0]
     assert card.get_card_offer(first.fee).deadline == now + timedelta(minutes=20)
     assert card.get_card_offer(alone.fee).deadline is None
 
@@ -73,26 +73,19 @@ def test_card_pays_no_training_no_incomplete_payer_and_nothing_without_helloasso
         create_claim(order, create_seat(event, "Aubry"), fee=fee)
         return get_amount(create_line(order, "Blanc", "attended", fee=fee))
 
-    assert get_order_amount(EMPLOYER) == 200
+    assert get_order_amount(EMPLOYER) == 100
     assert get_order_amount(EMPLOYER | {"is_flat": False}) == 0
     assert get_order_amount(EMPLOYER | {"billed_to": ""}) == 0
     settings.HELLOASSO_SLUG = ""
     assert get_order_amount(EMPLOYER) == 0
 
 
-def test_claims_are_to_pay_until_their_order_is_paid_or_invoiced(event):
-    paid, invoiced = (
-        create_claim(create_order(event), create_seat(event, name)) for name in ("Aubry", "Blanc")
-    )
-    joined = create_line(invoiced.order, "Costes", fee=HERSELF)
-    issue_credit_note(invoice=issue_for(joined), reason="Commande", send=False)
-    update_fee(joined, **EMPLOYER)
-    issue_for(create_line(create_order(event), "Delmas"))
-
-    payment = pay_by_card(paid)
-    assert (payment.customer_name, get_amount(paid), get_amount(invoiced)) == (CLINIC, 0, 200)
-    issue_for(joined)
-    assert get_amount(invoiced) == 0
+def test_card_pays_a_claim_only_once_its_seat_has_joined_the_order(event):
+    own = create_seat(event, "Aubry", fee=HERSELF)
+    claim = create_claim(create_order(event), own)
+    assert get_amount(claim) == 0
+    join_order(own, claim)
+    assert get_amount(claim) == 100
 
 
 def test_link_ends_once_its_seat_has_joined_an_order(event):
@@ -128,12 +121,14 @@ def test_money_for_a_released_seat_only_names_whom_to_refund(event):
     own = create_line(order, "Aubry", "cancelled", fee=HERSELF)
     erased = create_seat(event, None, "cancelled", fee=HERSELF)
     line = create_line(order, "Blanc", "cancelled")
+    unnamed = create_line(create_order(event), "Costes", "cancelled", fee={"payer": "employer"})
 
-    buyers = [card.invoice_paid_purchase(seat.fee.pk) for seat in (own, erased, line)]
+    buyers = [card.invoice_paid_purchase(seat.fee.pk) for seat in (own, erased, line, unnamed)]
 
     assert [(buyer.pk, buyer.customer_name, buyer.person) for buyer in buyers] == [
         (None, "Anne Aubry", own.person),
         (None, "Personne effacée", None),
+        (None, CLINIC, None),
         (None, "Claude Petit", None),
     ]
     assert card.invoice_paid_purchase(0) is None
@@ -241,20 +236,18 @@ def test_seat_is_held_until_its_checkout_is_known_unpaid_a_quarter_of_an_hour_af
     assert list_states(first, paying, abandoned) == ["confirmed", "confirmed", "cancelled"]
 
 
-def test_unpaid_claim_ends_like_a_seat_and_its_author_is_told_once(event):
+def test_claims_end_with_the_unpaid_seats_of_their_order_whose_author_is_told_once(event):
     order = create_order(event)
+    lines = [create_line(order, name, fee=held(EMPLOYER)) for name in ("Blanc", "Costes")]
     own = create_seat(event, "Aubry")
-    claim = create_claim(order, own, fee=held(EMPLOYER))
-    concluded = create_claim(order, create_seat(event, "Blanc", "attended"), fee=held(EMPLOYER))
-    second = create_claim(order, create_seat(event, "Costes"), fee=held(EMPLOYER, 5))
-    other = create_order(event, "autre@chu.invalid")
-    incomplete = create_claim(other, own, fee=held({"payer": "employer"}))
+    claim = create_claim(order, own)
+    other = create_claim(create_order(event, "autre@chu.invalid"), own)
 
     with record_effects() as effects:
         card.release_unpaid_seats()
 
-    rows = [reload(row) for row in (claim, concluded, second, incomplete)]
-    assert [row.ordered_state for row in rows] == ["", "confirmed", "confirmed", "confirmed"]
-    assert (rows[0].cancellation_reason, list_states(own)) == ("unpaid", ["confirmed"])
-    assert effects.actions == ["registration.close_claim"]
-    assert effects.emails == [("registration.order_changed", OFFICE)]
+    assert [reload(row).ordered_state for row in (claim, other)] == ["", "confirmed"]
+    assert reload(claim).cancellation_reason == "unpaid"
+    assert list_states(own, *lines) == ["confirmed", "cancelled", "cancelled"]
+    assert effects.actions == ["registration.cancel", "registration.close_claim", "registration.cancel"]
+    assert effects.emails.count(("registration.order_changed", OFFICE)) == 1

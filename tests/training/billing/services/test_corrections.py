@@ -411,7 +411,7 @@ def test_card_credit_of_an_order_pays_the_seat_that_joins_it_even_under_a_correc
     order = create_order(event)
     own = create_seat(event, "Aubry", fee=HERSELF)
     claim = create_claim(order, own)
-    pay_by_card(claim)
+    pay_by_card(claim, 100)
     issue_for(create_line(order, "Blanc", fee=HERSELF))
     create_line(order, "Costes", fee=HERSELF)
     issue_for(create_line(create_order(event), "Delmas"))
@@ -428,7 +428,7 @@ def test_card_credit_of_an_order_does_not_pay_for_another_payer(event):
     order = create_order(event)
     own = create_seat(event, "Aubry", fee=HERSELF)
     claim = create_claim(order, own)
-    pay_by_card(claim)
+    pay_by_card(claim, 100)
     save_order_payer(order, get_order_payer(order))
 
     assert reissue(join_order(own, claim, EMPLOYER | ALL_NEW)) == Reissue()

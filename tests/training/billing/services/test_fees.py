@@ -96,7 +96,8 @@ def test_seat_waits_an_hour_for_a_card_only_if_it_was_chosen_and_can_pay(event, 
         create_fee(registration=seat, price=Decimal(100), payer_details=details)
         return seat.fee.card_deadline
 
-    assert get_deadline() == get_deadline("cancelled", ordered_state="confirmed") == now + timedelta(hours=1)
+    assert get_deadline() == now + timedelta(hours=1)
+    assert get_deadline("cancelled", ordered_state="confirmed") is None
     assert (get_deadline("waiting"), get_deadline(details=HERSELF)) == (None, None)
     set_finance_settings(iban="")
     assert get_deadline() is None

@@ -31,7 +31,13 @@ from tests.training.rows import (
     update_fee,
 )
 from training.billing.models import Fee
-from training.billing.services.payers import Payer, get_employer, get_payer_warnings, get_session_payers
+from training.billing.services.payers import (
+    Payer,
+    get_employer,
+    get_keys_ordered_by_representative,
+    get_payer_warnings,
+    get_session_payers,
+)
 from training.charter.companies import CompanySeat
 from training.registration.models import Registration
 
@@ -326,3 +332,17 @@ def test_attendance_of_a_closed_session_is_read_in_a_fixed_number_of_queries(les
 
     assert count_queries("Aubry") == count_queries("Blanc")
     assert get_session_payers(lesson)[0].total == 100
+
+
+def test_order_is_vouched_for_only_by_the_address_of_a_representative_of_its_payer(event):
+    hospital = create_hospital()
+    factories.create_representative(create_nurse("Petit"), hospital)
+    factories.create_representative(create_nurse("Roux"), create_hospital(OTHER_SIRET))
+    create_nurse("Vidal")
+    fee = {"payer": "employer", "siret": hospital.siret}
+    lines = [
+        create_line(create_order(event, f"{name}@chu.invalid"), "Aubry", fee=fee)
+        for name in ("petit", "roux", "vidal")
+    ]
+    create_seat(event, "Blanc", fee=fee)
+    assert get_keys_ordered_by_representative(get_session_payers(event)) == {get_payer(lines[0]).key}
