@@ -36,10 +36,10 @@ def build_issued_section(
     documents = [document for document in record.issued_documents.all() if document.kind in codes]
     if not documents:
         return None
-    versions = {(document.kind, document.key, document.version) for document in documents}
+    last_versions = {(document.kind, document.key): document.version for document in documents}
     rows = []
     for document in documents:
-        is_replaced = (document.kind, document.key, document.version + 1) in versions
+        is_replaced = document.version < last_versions[document.kind, document.key]
         rows.append(
             [
                 link(f"{document.label}, version {document.version}", get_download_url(document)),

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 from typing import Any
 
 from django.db.models import Prefetch, QuerySet, prefetch_related_objects
 
-from association.governance.meetings.convocation_document import get_agenda_parts
+from association.governance.meetings.convocation_document import get_agenda_parts, get_meeting_header_data
 from association.governance.models import AgendaDocument, AgendaItem, Candidate, Meeting, Resolution
 from association.governance.votes.outgoing import get_outgoing_without_candidacy
 from association.governance.votes.result_wording import describe_last_result
 from association.governance.votes.seat_terms import get_term_announcements
+from cms.documents.pdf_bundle import build_bundle
 
 
 @dataclass
@@ -76,3 +77,13 @@ def get_readable_documents(meeting: Meeting, audiences: Collection[str]) -> Quer
     """Return the documents of a meeting that these audiences can open, in agenda order."""
     documents = AgendaDocument.objects.filter(item__meeting=meeting, item__audience__in=audiences)
     return documents.select_related("item").order_by("-item__regime", "item__order", "item", "pk")
+
+
+def render_bundle(meeting: Meeting, documents: Iterable[AgendaDocument]) -> bytes:
+    """Merge some documents of a meeting into one PDF, after a table of contents."""
+    rows = [
+        {"title": document.title, "item": document.item.title, "file": document.file}
+        for document in documents
+    ]
+    template = "association/governance/meetings/documents/document_bundle.typ"
+    return build_bundle(template, get_meeting_header_data(meeting), rows)

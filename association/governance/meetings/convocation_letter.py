@@ -29,7 +29,6 @@ from association.people.models import Person
 from cms.core.french import add_article, format_count, french_date
 from cms.documents import pdf
 from cms.mail.identity import get_current_identity
-from cms.mail.services import AttachmentFile
 
 #: The postcode and the town at the end of a line of an address.
 TOWN_PATTERN = re.compile(r"\b(\d{5})[ ]+([^\d\s][^\r\n,]*)")
@@ -76,17 +75,24 @@ def get_letter_wording(meeting: Meeting) -> dict[str, str]:
     }
 
 
-def make_convocation_attachment(meeting: Meeting) -> AttachmentFile:
-    """Return the convocation PDF as an e-mail attachment. It is the same for all recipients."""
-    return AttachmentFile("convocation.pdf", "application/pdf", render_convocation_pdf(meeting))
+def render_convocation_pdf(meeting: Meeting, *, sent_on: date | None = None, replacement: str = "") -> bytes:
+    """Render the convocation as a PDF, from today's data.
+
+    Args:
+        sent_on: The day on which this letter leaves. Without it, this is the preview of a draft, or else a
+            letter that says that it was rebuilt.
+        replacement: The sentence that names the former version.
+    """
+    if meeting.convened_at and not sent_on:
+        replacement = (
+            f"Lettre reconstituée le {french_date(timezone.localdate())}, avec les textes et les "
+            "candidatures de ce jour. L’original n’a pas été conservé et peut en différer."
+        )
+    data = _get_letter_data(meeting, sent_on) | {"replacement": replacement}
+    return pdf.compile("association/governance/meetings/documents/convocation.typ", data)
 
 
-def render_convocation_pdf(meeting: Meeting) -> bytes:
-    """Render the convocation as a PDF. The meeting may still be a draft."""
-    return pdf.compile("association/governance/meetings/documents/convocation.typ", _get_letter_data(meeting))
-
-
-def _get_letter_data(meeting: Meeting) -> dict:
+def _get_letter_data(meeting: Meeting, sent_on: date | None) -> dict:
     rules = meeting.rule_set
     network = get_current_identity()
     resolutions = _get_announced_resolutions(meeting)
@@ -102,7 +108,9 @@ def _get_letter_data(meeting: Meeting) -> dict:
         "when": capfirst(format_meeting_time(meeting)),
         "subject": f"{noun} {wording['occasion']}",
         "addressees": f"Aux membres {format_body_complement(meeting.body)}",
-        "place_and_date": _format_place_and_date(network.postal_address, _get_letter_date(meeting)),
+        "place_and_date": _format_place_and_date(
+            network.postal_address, sent_on or _get_letter_date(meeting)
+        ),
         "opening": network.openings.get("body_convocation_opening", ""),
         "note": meeting.convocation_note,
         "link": "" if meeting.mode == Meeting.Mode.ON_SITE else meeting.link,
@@ -117,7 +125,7 @@ def _get_letter_data(meeting: Meeting) -> dict:
             if row.is_election
             for post in _get_posts_data(row, outgoing.get(row.pk, []), terms)
         ],
-        "today": timezone.localdate(),
+        "today": sent_on or timezone.localdate(),
         "mode": meeting.mode,
         "is_assembly": meeting.body.is_assembly,
         "takes_candidacies_by_link": rules.election_method == ElectionMethod.PEOPLE,

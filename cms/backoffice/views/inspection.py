@@ -154,7 +154,8 @@ def build_deferred(sections: Iterable[object]) -> list:
 
 
 def _drop_empty(sections: Iterable[object]) -> list:
-    return [section for section in sections if not isinstance(section, FieldsSection) or section.rows]
+    present = [section for section in sections if section is not None]
+    return [section for section in present if not isinstance(section, FieldsSection) or section.rows]
 
 
 @dataclass

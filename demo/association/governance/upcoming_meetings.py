@@ -11,6 +11,8 @@ from django.db.models import F
 from django.utils import timezone
 from django.utils.text import slugify
 
+from association.governance.meetings.convocation_letter import render_convocation_pdf
+from association.governance.meetings.document_kinds import CONVOCATION
 from association.governance.meetings.models.participants import Answer, Participant, Presence
 from association.governance.meetings.services import agendas
 from association.governance.meetings.services.participants import build_participants
@@ -20,6 +22,7 @@ from association.meetings.schedule import make_datetime_range
 from association.membership.models import College
 from association.people.models import Person
 from cms.core.french import french_date
+from cms.documents.services import add_version
 from demo.association.governance.attendance import Attendance
 from demo.association.governance.past_meetings import ROOM, build_election_item, make_decisions_public
 from demo.association.governance.resolution_texts import NEW_STATUTES
@@ -102,6 +105,8 @@ def postpone_missed_assemblies():
             setattr(meeting, name, getattr(meeting, name) + later)
         meeting.save()
         Presence.objects.filter(participant__meeting=meeting).update(arrived_at=F("arrived_at") + later)
+        meeting.issued_documents.all().delete()
+        _store_convocation(meeting)
 
 
 def _create_imminent_assembly(body, secretary, silent):
@@ -142,6 +147,7 @@ def _create_imminent_assembly(body, secretary, silent):
     prepare_votes(
         meeting, colleges=College.objects.filter(pk__in=theirs), day=get_annual_assembly_start().date()
     )
+    _store_convocation(meeting)
 
 
 def _create_annual_assembly(body, secretary, silent):
@@ -155,6 +161,7 @@ def _create_annual_assembly(body, secretary, silent):
     attendance.answer(part=by_size(small=0.78, full=0.68))
     attendance.save()
     prepare_votes(meeting, day=meeting.day)
+    _store_convocation(meeting)
 
 
 def _create_draft_board_meeting(board, secretary):
@@ -221,6 +228,12 @@ def _convene(meeting, days, rate, silent):
     for line in lines:
         line.invited_at = sent_at
     return Attendance(meeting, Participant.objects.bulk_create(lines), rate, silent)
+
+
+def _store_convocation(meeting: Meeting) -> None:
+    sent_on = timezone.localdate(meeting.convened_at)
+    content = render_convocation_pdf(meeting, sent_on=sent_on)
+    add_version(kind=CONVOCATION, record=meeting, content=content, issued_on=sent_on)
 
 
 def _attach_documents(meeting):

@@ -29,6 +29,7 @@ from association.governance.meetings.backoffice.steps import (
     has_decisions_to_declare,
 )
 from association.governance.meetings.convocation_document import format_item_kind, get_agenda_parts
+from association.governance.meetings.document_kinds import CONVOCATION
 from association.governance.meetings.services.convocation import STARTED_MESSAGE, get_convocation_problems
 from association.governance.meetings.services.meeting_state import is_left_open
 from association.governance.meetings.services.minutes import check_minutes_unsigned
@@ -41,6 +42,7 @@ from association.governance.status_tones import (
 from association.governance.votes.result_wording import describe_last_result
 from association.meetings.schedule import format_meeting_place, format_meeting_time
 from cms.backoffice.display import Tone, display_value, link_to_record, status_tag
+from cms.backoffice.issued_documents import build_issued_section
 from cms.backoffice.steps import get_next_step
 from cms.backoffice.views.inspection import (
     DeferredSections,
@@ -138,7 +140,7 @@ class MeetingInspectView(RecordInspectView):
         ):
             url = meeting.get_run_url()
             buttons.append(HeaderButton("Tenir la séance", url=url, icon_name="clipboard-list"))
-        if meeting.state in (State.DRAFT, State.CONVENED):
+        if meeting.state in (State.DRAFT, State.CONVENED) and not meeting.outside_convocation:
             url = reverse("meeting:convocation", args=[meeting.pk])
             buttons.append(HeaderButton("Convocation en PDF", url=url, icon_name="download"))
         if meeting.state == State.CLOSED:
@@ -194,11 +196,14 @@ class MeetingInspectView(RecordInspectView):
         return make_problem_notices(self.object, get_convocation_problems(self.object))
 
     def get_sections(self):
+        letters = build_issued_section(
+            self.object, self.request.user, CONVOCATION, heading="Lettres de convocation"
+        )
         if self.object.is_recorded_afterwards:
             fields = ["body", ("Date", format_meeting_time), "place", "convened_at", "minutes_approved_on"]
             agenda = self.agenda()
             summary = self.build_fields_section("Séance", fields)
-            return [summary, agenda] if agenda.rows else [summary]
+            return [summary, letters, agenda] if agenda.rows else [summary, letters]
         roll = self.roll
         sections = [
             *self.get_quorum_sections(),
@@ -236,6 +241,7 @@ class MeetingInspectView(RecordInspectView):
                     "minutes_approved_on",
                 ],
             ),
+            letters,
             self.agenda(),
         ]
         if self.object.opened_at:

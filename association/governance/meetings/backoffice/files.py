@@ -5,7 +5,7 @@ from django.shortcuts import get_object_or_404
 from django.utils.text import slugify
 from django.views.generic import View
 
-from association.governance.meetings.convocation_letter import render_convocation_pdf
+from association.governance.meetings.document_kinds import CONVOCATION
 from association.governance.meetings.minutes_document import render_minutes_docx, render_minutes_pdf
 from association.governance.meetings.rules.meetings import MeetingState
 from association.governance.meetings.services.minutes import check_minutes_unsigned
@@ -15,6 +15,7 @@ from cms.backoffice.uploaded_documents import document_response
 from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.core.errors import get_refusal
 from cms.core.primary_keys import parse_pk
+from cms.documents.services import read_document
 from cms.documents.word import DOCX_CONTENT_TYPE
 
 
@@ -24,11 +25,11 @@ class BaseMeetingFileView(PermissionCheckedMixin, View):
 
 
 class ConvocationDownloadView(BaseMeetingFileView):
-    """The convocation PDF, for proofreading and for people who have no e-mail address."""
+    """The last convocation that was sent or, for a draft, its preview."""
 
     def get(self, request, pk):
         meeting = get_object_or_404(Meeting.objects.select_related("body", "rule_set", "first_call"), pk=pk)
-        return generated_file_response(render_convocation_pdf(meeting), f"convocation-{pk}.pdf")
+        return generated_file_response(read_document(CONVOCATION, meeting), f"convocation-{pk}.pdf")
 
 
 class MinutesDownloadView(BaseMeetingFileView):

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from typing import TYPE_CHECKING, ClassVar
 
+from django.contrib.contenttypes.fields import GenericRelation
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
@@ -150,6 +151,7 @@ class Meeting(BaseMeeting):
     #: A vote sets it before the state becomes APPROVED, which waits for the signatures.
     minutes_approved_on = models.DateField("procès-verbal approuvé le", null=True, blank=True, editable=False)
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
+    issued_documents = GenericRelation("documents.IssuedDocument")
 
     #: All the colleges, cached by the quorum services.
     _colleges: list[College]

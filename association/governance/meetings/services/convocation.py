@@ -14,7 +14,6 @@ from association.governance.bodies.rules.wording import format_article_reference
 from association.governance.meetings.convocation_letter import (
     Signer,
     get_letter_wording,
-    make_convocation_attachment,
     propose_signer,
 )
 from association.governance.meetings.rules.meetings import (
@@ -28,6 +27,10 @@ from association.governance.meetings.rules.meetings import (
 from association.governance.meetings.services.delegates import get_delegate_answers, notify_delegates
 from association.governance.meetings.services.document_bundles import build_document_bundles
 from association.governance.meetings.services.email_batches import send_convocations, send_emails
+from association.governance.meetings.services.issued_convocations import (
+    issue_convocation,
+    make_convocation_attachment,
+)
 from association.governance.meetings.services.meeting_emails import (
     Recipient,
     get_expected_recipients,
@@ -164,7 +167,7 @@ def convene(
     signer_office: str = "",
     user: User | None = None,
 ) -> NotificationResult:
-    """Save the roll and e-mail the convocation, once, to each participant and guest.
+    """Save the roll and the letter, and e-mail the convocation, once, to each participant and guest.
 
     Args:
         note: A short message included in the convocation.
@@ -190,6 +193,7 @@ def convene(
         signer_name=signer.name[:150],
         signer_office=signer.office,
     )
+    issue_convocation(meeting)
     result = send_convocations(meeting)
     transaction.on_commit(build_document_bundles.enqueue)
     return result

@@ -14,11 +14,10 @@ from django.core.files.base import ContentFile
 from django.core.files.storage import storages
 from django.tasks import task
 
-from association.governance.meetings.agenda_materials import get_readable_documents
+from association.governance.meetings.agenda_materials import get_readable_documents, render_bundle
 from association.governance.meetings.convocation_document import get_meeting_header_data
 from association.governance.meetings.rules.meetings import MeetingState
 from association.governance.models import AgendaDocument, AgendaItem, Meeting
-from cms.documents.pdf_bundle import build_bundle
 from cms.ops.jobs.recovery import resumable
 
 BUNDLE_STORAGE_FOLDER = "governance/bound"
@@ -48,20 +47,7 @@ def build_document_bundles() -> None:
         path = _make_bundle_path(meeting, documents)
         wanted.add(path)
         if not storage.exists(path):
-            rows = [
-                {"title": document.title, "item": document.item.title, "file": document.file}
-                for document in documents
-            ]
-            storage.save(
-                path,
-                ContentFile(
-                    build_bundle(
-                        "association/governance/meetings/documents/document_bundle.typ",
-                        get_meeting_header_data(meeting),
-                        rows,
-                    )
-                ),
-            )
+            storage.save(path, ContentFile(render_bundle(meeting, documents)))
     with suppress(FileNotFoundError):  # exists() cannot be used, because an object store has no folders.
         _, file_names = storage.listdir(BUNDLE_STORAGE_FOLDER)
         stored = {f"{BUNDLE_STORAGE_FOLDER}/{name}" for name in file_names}

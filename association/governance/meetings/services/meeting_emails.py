@@ -9,7 +9,8 @@ from typing import Any, Self, cast
 
 from django.db.models import QuerySet, prefetch_related_objects
 
-from association.governance.meetings.convocation_letter import get_letter_wording, make_convocation_attachment
+from association.governance.meetings.convocation_letter import get_letter_wording
+from association.governance.meetings.services.issued_convocations import make_convocation_attachment
 from association.governance.meetings.services.meeting_state import is_over
 from association.governance.meetings.services.participants import (
     can_represent,

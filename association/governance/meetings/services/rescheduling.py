@@ -17,6 +17,7 @@ from association.governance.meetings.services.convocation import (
 )
 from association.governance.meetings.services.delegates import get_delegate_answers, notify_delegates
 from association.governance.meetings.services.email_batches import send_emails
+from association.governance.meetings.services.issued_convocations import issue_convocation
 from association.governance.meetings.services.meeting_emails import (
     get_expected_deputies,
     get_expected_recipients,
@@ -28,6 +29,7 @@ from association.meetings.changes import describe_changes, get_logistics
 from association.meetings.emails import NotificationResult
 from association.meetings.services import validate_meeting
 from association.records.changes import apply_changes
+from cms.core.french import format_list
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -37,7 +39,7 @@ if TYPE_CHECKING:
 def move_meeting(
     *, meeting: Meeting, short_notice_reason: str = "", user: User | None = None, **values: object
 ) -> NotificationResult:
-    """Change the time or place of a convened meeting, and e-mail everybody what changed.
+    """Change the time or place of a convened meeting, and e-mail everybody what changed, with a new letter.
 
     If the day changes, the notice is checked again. The roll and the rules stay those of the convocation.
     Answers, proxies and arrivals are reset if the day changes, or if the new mode removes a way of attending.
@@ -73,6 +75,8 @@ def move_meeting(
     log_meeting_action(meeting, "governance.move_meeting", user, changes=changes)
     if not news:
         return NotificationResult(meeting)
+    changed = format_list([change["label"].lower() for change in news])
+    issue_convocation(meeting, f"Changement : {changed}")
     notify_delegates(
         meeting, delegate_answers, "released" if must_answer_again else "moved", occasion=meeting.sequence
     )
