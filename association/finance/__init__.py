@@ -7,7 +7,7 @@ knows nothing of them.
 
 - Balances and states are computed in querysets.py, and nowhere else.
 - `take_number()` numbers every document. A new series goes in `Series`, whose values are the prefixes.
-- The PDF of an invoice is stored once, as an `InvoiceFile`. Hand it out with `get_invoice_pdf()`, never with
+- The PDF of an invoice is stored as it was issued. Hand it out with `get_invoice_pdf()`, never with
   `render_invoice()`. It is a Factur-X, which stays tagged although the library drops its PDF/UA identifier.
 - The buyer's SIRET, service code and order number can be corrected after issue, because a hospital often
   gives them only after seeing the invoice. The former PDF is kept. Names, amounts and the SIREN never change.

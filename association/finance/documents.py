@@ -7,6 +7,7 @@ from django.db.models import Q
 from association.finance.factur_x import Variant, embed_invoice_data
 from association.finance.models import Allocation, Invoice, Payment
 from association.finance.rules import VAT_LEGAL_NOTICES, VAT_RATES, Source, compute_vat
+from association.finance.seller import get_seller
 from cms.core.dated import today
 from cms.core.french import euros, french_date
 from cms.documents import pdf
@@ -39,6 +40,7 @@ def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> byt
     deadline or data for a program to book. Its credit note has no such data either: they must give the number
     and the date of the call (BR-FR-CO-05), and the import reads no number and may have assumed the date.
     """
+    seller = get_seller(invoice)
     original = invoice.corrected_invoice
     lines = list(invoice.lines.all())
     terms = NON_COMMERCIAL_TERMS if invoice.source == Source.DUES or invoice.person_id else PAYMENT_TERMS
@@ -54,7 +56,7 @@ def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> byt
         "number": invoice.payment_reference,
         "issued_on": today() if invoice.is_imported else invoice.issued_on,
         "due_on": None if invoice.is_imported else invoice.due_on,
-        "seller": invoice.seller,
+        "seller": seller,
         "siret": invoice.siret,
         "service_code": invoice.service_code,
         "order_number": invoice.order_number,
@@ -66,7 +68,7 @@ def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> byt
         "corrects": correction,
         "prepayments": [_describe_prepayment(share) for share in prepayments],
         "left_to_pay": euros(left_to_pay) if left_to_pay else "",
-        "how_to_pay": invoice.seller["how_to_pay"],
+        "how_to_pay": seller["how_to_pay"],
         "vat_notice": invoice.vat_notice,
         "terms": list(terms.values()),
     }

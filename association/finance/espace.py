@@ -7,7 +7,7 @@ from django.views.generic import TemplateView, View
 from association.finance.card import helloasso
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice, Payment
-from association.finance.receipts import get_receipt_response
+from association.finance.receipt_download import get_receipt_response
 from association.finance.services.files import get_invoice_pdf
 from association.people.espace.pages import PersonalAreaMixin
 from cms.backoffice.private_files import generated_file_response
@@ -46,7 +46,7 @@ class InvoiceDownloadView(PersonalAreaMixin, View):
 class ReceiptDownloadView(PersonalAreaMixin, View):
     needs_person = True
 
-    def get(self, request, pk):
+    def post(self, request, pk):
         return get_receipt_response(get_object_or_404(Payment.objects.visible_to(request.user), pk=pk))
 
 

@@ -5,6 +5,7 @@ from decimal import Decimal
 from functools import cached_property
 from typing import Any, Self, cast
 
+from django.contrib.contenttypes.fields import GenericRelation
 from django.core.exceptions import ValidationError
 from django.core.validators import RegexValidator
 from django.db import models
@@ -17,7 +18,6 @@ from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
 from association.finance.bank.models import BankLine as BankLine
 from association.finance.card.models import Checkout
-from association.finance.invoice_files import InvoiceFile as InvoiceFile
 from association.finance.journal.models import JournalEntry as JournalEntry
 from association.finance.querysets import InvoiceLineQuerySet, InvoiceQuerySet, PaymentQuerySet
 from association.finance.rules import VAT_LEGAL_NOTICES, InvoiceState, Series, Source, VatRegime
@@ -131,6 +131,7 @@ class Invoice(CustomerRecord):
     rejected_on = models.DateField("rejet sur Chorus Pro noté le", null=True)
     rejection_reason = models.CharField("motif du rejet", max_length=300, blank=True)
     issued_by = account_field("établie par")
+    issued_documents = GenericRelation("documents.IssuedDocument")
 
     # Annotations of InvoiceQuerySet.with_balance().
     paid_sum: Decimal
@@ -352,6 +353,7 @@ class Payment(CustomerRecord):
     cancellation_reason = models.CharField("motif de l’annulation", max_length=300, blank=True)
     recorded_by = account_field("saisi par")
     recorded_on = models.DateField("saisi le")
+    issued_documents = GenericRelation("documents.IssuedDocument")
 
     credit_sum: Decimal  # An annotation of PaymentQuerySet.with_credit().
 
@@ -377,6 +379,10 @@ class Payment(CustomerRecord):
     @property
     def is_refund(self) -> bool:
         return self.refunded_payment_id is not None
+
+    @property
+    def receipt_label(self) -> str:
+        return f"Reçu n° {self.number} (PDF)"
 
     @property
     def has_receipt(self) -> bool:

@@ -6,9 +6,8 @@ from django.db.models import Q, QuerySet
 
 from association.finance.card import helloasso
 from association.finance.journal.models import JournalEntry, JournalLine
-from association.finance.models import Allocation, BankLine, Invoice, InvoiceFile, Payment
+from association.finance.models import Allocation, BankLine, Invoice, Payment
 from association.finance.services.deletion import delete_invoices, delete_payments
-from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
 from cms.site.pages.legal import privacy_sections
@@ -46,14 +45,6 @@ declare_table(
     related=("invoice",),
     **ACCOUNTING_RECORD_POLICY,
 )
-declare_table(
-    "finance.InvoiceFile",
-    "Fichiers des factures, tels qu’ils ont été émis",
-    person=("invoice__person",),
-    export_columns={"Document": str},
-    **ACCOUNTING_RECORD_POLICY,
-)
-connect_file_cleanup(InvoiceFile)
 declare_table(
     "finance.Payment",
     "Paiements et remboursements",

@@ -22,7 +22,7 @@ from association.finance.card.services import read_checkouts, read_soon, start_c
 from association.finance.links import InvoiceLink, InvoiceReturnLink
 from association.finance.models import FinanceSettings, Invoice, Payment
 from association.finance.querysets import PaymentQuerySet
-from association.finance.receipts import get_receipt_response
+from association.finance.receipt_download import get_receipt_response
 from association.finance.services.files import get_invoice_pdf
 from cms.backoffice.private_files import generated_file_response
 from cms.core.errors import BusinessRuleError
@@ -137,9 +137,9 @@ class InvoiceReturnPage(PaymentPage):
 
 
 class InvoicePage(InvoiceReturnPage):
-    """An invoice or a call for dues, with its balance, its PDF (`?pdf`) and its receipts (`?recu=`).
+    """An invoice or a call for dues, with its balance and its PDF (`?pdf`).
 
-    `?justificatifs` downloads the proof of what it charges.
+    A POST to `?recu=` issues a receipt, and one to `?justificatifs` the proof of what the invoice charges.
     """
 
     template_name = "association/finance/invoice.html"
@@ -151,18 +151,24 @@ class InvoicePage(InvoiceReturnPage):
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if "pdf" in request.GET and not self.target.is_imported:
             return generated_file_response(get_invoice_pdf(self.target), f"{self.target.number}.pdf")
-        number = request.GET.get("recu", "")
-        if number and number.isprintable():
-            return get_receipt_response(get_object_or_404(self.get_payments(), number=number))
-        find_proof = proof_finders.get(self.target.source)
-        download_proof = find_proof(self.target) if find_proof else None
-        if download_proof and "justificatifs" in request.GET:
-            return download_proof(request)
+        has_proof = self.find_proof() is not None
         latest = self.target.get_latest_version()
         replacement = None if latest == self.target else InvoiceLink(latest)
         return super().get(
-            request, payments=self.get_payments(), replacement=replacement, has_proof=bool(download_proof)
+            request, payments=self.get_payments(), replacement=replacement, has_proof=has_proof
         )
+
+    def post(self, request: HttpRequest, token: str) -> HttpResponse:
+        number = request.GET.get("recu", "")
+        if number and number.isprintable():
+            return get_receipt_response(get_object_or_404(self.get_payments(), number=number))
+        if "justificatifs" in request.GET and (download_proof := self.find_proof()):
+            return download_proof(request)
+        return super().post(request, token)
+
+    def find_proof(self) -> Callable[[HttpRequest], HttpResponse] | None:
+        find_proof = proof_finders.get(self.target.source)
+        return find_proof(self.target) if find_proof else None
 
 
 @csrf_exempt

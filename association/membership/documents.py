@@ -1,5 +1,6 @@
 """The PDF documents of a member: the proof of an online signature, and the membership certificate."""
 
+from django.utils import timezone
 from wagtail import hooks
 
 from association.membership.dues.rules import DueState
@@ -15,10 +16,7 @@ CERTIFICATE_FILENAME = "attestation-adhesion.pdf"
 
 
 def render_signature_proof(online: OnlineSignature) -> bytes:
-    """Render the proof of an online signature as a PDF.
-
-    Select the user, and the signature's text and organisation, with the online signature.
-    """
+    """Render the proof of an online signature as a PDF."""
     signature = online.signature
     organisation = signature.membership.organisation
     return pdf.compile(
@@ -36,11 +34,16 @@ def render_signature_proof(online: OnlineSignature) -> bytes:
             "account": str(online.user or ""),
             "scan": bool(signature.scan),
         },
+        made_on=timezone.localdate(online.signed_at),
     )
 
 
-def render_certificate(organisation: Organisation) -> bytes:
-    """Render the PDF that certifies today's membership. It states the latest year of dues paid in full.
+def render_certificate(data: dict) -> bytes:
+    return pdf.compile("association/membership/documents/certificate.typ", data)
+
+
+def get_certificate_data(organisation: Organisation) -> dict:
+    """Return what the certificate of today's membership says. It states the latest year of dues paid in full.
 
     Raises:
         BusinessRuleError: The organisation is not a member today, or is suspended.
@@ -53,18 +56,15 @@ def render_certificate(organisation: Organisation) -> bytes:
     paid = Due.objects.filter(membership=membership).in_state(DueState.PAID).order_by("year").last()
     numbers = {"SIRET": organisation.siret, "FINESS": organisation.finess}
     number_lines = [f"N° {name} : {number}" for name, number in numbers.items() if number]
-    return pdf.compile(
-        "association/membership/documents/certificate.typ",
-        {
-            "title": "Attestation d’adhésion",
-            "reference": f"Réf. {organisation.reference}",
-            "name": str(organisation),
-            "details": [*organisation.address_lines, *number_lines],
-            "since": since,
-            "until": french_date(membership.last_day),
-            "college": membership.college_name or "",
-            "paid_year": str(paid.year) if paid and is_enabled(Module.BILLING) else "",
-            "signatory": "".join(hook() for hook in hooks.get_hooks("get_network_signatory")),
-            "day": french_date(day),
-        },
-    )
+    return {
+        "title": "Attestation d’adhésion",
+        "reference": f"Réf. {organisation.reference}",
+        "name": str(organisation),
+        "details": [*organisation.address_lines, *number_lines],
+        "since": since,
+        "until": french_date(membership.last_day),
+        "college": membership.college_name or "",
+        "paid_year": str(paid.year) if paid and is_enabled(Module.BILLING) else "",
+        "signatory": "".join(hook() for hook in hooks.get_hooks("get_network_signatory")),
+        "day": french_date(day),
+    }

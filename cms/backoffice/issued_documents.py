@@ -7,8 +7,10 @@ from typing import Any
 from django.core.exceptions import PermissionDenied
 from django.http import FileResponse, HttpRequest
 from django.shortcuts import get_object_or_404
+from django.template.loader import render_to_string
 from django.urls import reverse
 
+from cms.backoffice.csp import current_request
 from cms.backoffice.display import link
 from cms.backoffice.uploaded_documents import document_response
 from cms.backoffice.views.inspection import TableSection
@@ -22,6 +24,12 @@ def download_issued_document(request: HttpRequest, pk: int) -> FileResponse:
     if not issued_kinds[document.kind].can_read(request.user, document.record):
         raise PermissionDenied
     return document_response(document.file, str(document))
+
+
+def download_button(label: str, url: str) -> str:
+    """Return the button of a document that is issued on request. It posts, because the document is stored."""
+    context = {"label": label, "url": url, "class": "button button-small button-secondary"}
+    return render_to_string("components/download_button.html", context, current_request.get())
 
 
 def get_download_url(document: IssuedDocument) -> str:

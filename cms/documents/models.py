@@ -19,6 +19,8 @@ class IssuedDocument(models.Model):
     record = GenericForeignKey()
     #: It tells apart the documents of one kind that a record has, such as the statement of each payer.
     key = models.CharField("clé", max_length=200, blank=True)
+    #: The same in words, for staff.
+    subject = models.CharField("objet", max_length=200, blank=True)
     version = models.PositiveIntegerField("version")
     issued_on = models.DateField("émis le")
     #: What this version corrects in the one before, or how it came to be stored.
@@ -44,7 +46,8 @@ class IssuedDocument(models.Model):
 
     @property
     def label(self) -> str:
-        return issued_kinds[self.kind].label
+        label = issued_kinds[self.kind].label
+        return f"{label} ({self.subject})" if self.subject else label
 
     @property
     def version_name(self) -> str:

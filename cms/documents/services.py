@@ -61,6 +61,7 @@ def add_version(
     record: Any,
     content: bytes,
     key: str = "",
+    subject: str = "",
     reason: str = "",
     suffix: str = ".pdf",
     issued_on: date | None = None,
@@ -77,6 +78,7 @@ def add_version(
     return record.issued_documents.create(
         kind=kind.code,
         key=key,
+        subject=subject[:200],
         version=version,
         issued_on=issued_on or today(),
         reason=reason,
@@ -86,7 +88,9 @@ def add_version(
 
 
 @transaction.atomic
-def issue_if_changed(*, kind: IssuedKind, record: Any, data: dict, key: str = "") -> IssuedDocument:
+def issue_if_changed(
+    *, kind: IssuedKind, record: Any, data: dict, key: str = "", subject: str = ""
+) -> IssuedDocument:
     """Return the current version if it says what `data` says. Otherwise issue one that names it.
 
     Args:
@@ -99,7 +103,9 @@ def issue_if_changed(*, kind: IssuedKind, record: Any, data: dict, key: str = ""
     if former and former.data_hash == data_hash:
         return former
     content = kind.render(data | {"replacement": describe_replacement(former)})
-    return add_version(kind=kind, record=record, content=content, key=key, data_hash=data_hash)
+    return add_version(
+        kind=kind, record=record, content=content, key=key, subject=subject, data_hash=data_hash
+    )
 
 
 def describe_replacement(former: IssuedDocument | None) -> str:

@@ -8,16 +8,16 @@ import hashlib
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 
-from django.core.files.base import ContentFile
-
 from association.governance.bodies.signatories import get_signatories
 from association.people.models import InterestLink
 from cms.core.dated import today
+from cms.documents.services import add_version
 from demo.cms.site.pages.text import apply_typography
 from demo.size import by_size
 from demo.training.catalogue_texts import FUNDERS
 from demo.utils.dates import without_auto_now_add
 from demo.utils.records import update_record
+from training.charter.document_kinds import SIGNED_CHARTER
 from training.charter.documents import charter_pdf
 from training.charter.models import (
     CharterText,
@@ -135,7 +135,7 @@ def _create_past_charter(course, spec, funders, year, text, manager):
     }
     content_checksum = compute_checksum(content)
     pdf = charter_pdf(content, content_checksum)
-    charter.document.save(f"charte-{charter.pk}.pdf", ContentFile(pdf), save=False)
+    add_version(kind=SIGNED_CHARTER, record=charter, content=pdf)
     charter.text = text
     charter.content = content
     charter.checksum = content_checksum

@@ -73,11 +73,11 @@ def build_pdf(displayed: DisplayedText, request: HttpRequest, *, brief: bool) ->
         "brief": brief,
     }
     renditions = tuple(image.get_rendition(PDF_IMAGE_SPEC) for image in images.values())
-    return _compile(json.dumps(data), renditions, cached("identity", get_current_identity))
+    return typeset_guideline(json.dumps(data), renditions, cached("identity", get_current_identity))
 
 
 @lru_cache(maxsize=10)
-def _compile(json_data: str, renditions: tuple[Rendition, ...], letterhead: SenderIdentity) -> bytes:
+def typeset_guideline(json_data: str, renditions: tuple[Rendition, ...], letterhead: SenderIdentity) -> bytes:
     """Typeset a guideline. The latest are kept, by all that they show: 100 pages take several seconds."""
     with pdf.temporary_template_folder() as folder:
         for rendition in renditions:

@@ -11,6 +11,10 @@ from observatory.reports import rendering
 from observatory.reports.models import Annex, Edition
 
 
+def render_edition(edition: Edition) -> bytes:
+    return render_pdf(rendering.build_document(edition.content, edition.reference, edition.approval))
+
+
 def download_document(document: BlockDocument, name: str, as_word: bool) -> HttpResponseBase:
     if as_word:
         return generated_file_response(render_docx(document), f"{name}.docx", DOCX_CONTENT_TYPE)

@@ -7,7 +7,9 @@ import json
 from typing import Self
 
 from django.conf import settings
+from django.contrib.contenttypes.fields import GenericRelation
 from django.db import models
+from django.db.models.fields.files import FieldFile
 from django.urls import reverse
 from django.utils import timezone
 from modelcluster.fields import ParentalKey
@@ -212,7 +214,7 @@ class Edition(models.Model):
     reason = models.CharField("corrections apportées", max_length=300, blank=True)
     #: The texts, figures and tables, in the format built by content.py.
     content = models.JSONField("contenu")
-    file = models.FileField("fichier", storage=private_storage, upload_to="observatory/")
+    issued_documents = GenericRelation("documents.IssuedDocument")
     sha256 = models.CharField("empreinte (SHA-256)", max_length=64)
     frozen_on = models.DateField("validée le", default=today)
     frozen_by = account_field("validée par")
@@ -242,6 +244,11 @@ class Edition(models.Model):
     def get_later_editions(self) -> EditionQuerySet:
         """Return the later editions of the same kind and year, published or not."""
         return Edition.objects.filter(kind=self.kind, year=self.year, number__gt=self.number)
+
+    @property
+    def file(self) -> FieldFile:
+        """The current version of the PDF."""
+        return self.issued_documents.latest("version").file
 
     @property
     def approval(self) -> str:

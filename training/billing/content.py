@@ -10,7 +10,7 @@ from association.finance.seller import describe_seller
 from association.meetings.schedule import Slot, format_date_and_hours
 from association.organisations.models import Region, TerritorySettings
 from cms.core.errors import BusinessRuleError
-from cms.core.french import agree, elide, euros, format_list, french_date, french_time
+from cms.core.french import agree, elide, euros, format_count, format_list, french_date, french_time
 from cms.site.pages.templatetags.figures import figure
 from training.billing.models import Fee
 from training.catalogue.programme import format_programme
@@ -27,7 +27,6 @@ PER_PERSON = " par personne, "
 def build_document_content(session: CourseSession, payer: Payer, settings: FinanceSettings) -> dict:
     """Return the seller, payer, VAT, course and session details to print on a quote or an agreement."""
     course = session.course
-    remote_slots = [slot for slot in session.slots.all() if slot.venue.modality == slot.Modality.REMOTE]
     seller = describe_seller(settings) | {
         "declaration": describe_activity_declaration(course),
         "signatory": course.provider.signatory,
@@ -42,15 +41,32 @@ def build_document_content(session: CourseSession, payer: Payer, settings: Finan
         "description": describe_sale(session, payer),
         "course": _get_course_details(session.course) | {"hours": figure(session.hours)},
         "session": get_session_details(session),
-        "conditions": {
-            "capacity": session.capacity or 0,
-            "registered": session.taken,
-            "remote_percent": round(100 * count_hours(remote_slots) / session.hours),
-            "methods": course.teaching_methods,
-            "payment_days": settings.training_payment_days,
-            "has_options": any(fee.options_price for fee in payer.fees),
-        },
+        "course_clauses": _get_course_clauses(session),
+        "payment_clauses": _get_payment_clauses(payer, settings),
     }
+
+
+def _get_course_clauses(session: CourseSession) -> list[str]:
+    """Return the paragraphs of an agreement on the number of trainees and on the methods."""
+    if session.capacity:
+        size = f"Effectif : {format_count(session.capacity, 'stagiaire')} au plus."
+    else:
+        size = f"Effectif : {format_count(session.taken, 'stagiaire')} à ce jour, sans limite de places."
+    remote_slots = [slot for slot in session.slots.all() if slot.venue.modality == slot.Modality.REMOTE]
+    if percent := round(100 * count_hours(remote_slots) / session.hours):
+        size += f" Les enseignements à distance, en visioconférence, représentent {percent} % de la durée."
+    methods = session.course.teaching_methods.rstrip(".")
+    return [size, f"Méthodes et moyens pédagogiques et techniques : {methods}."]
+
+
+def _get_payment_clauses(payer: Payer, settings: FinanceSettings) -> list[str]:
+    days = settings.training_payment_days
+    options = ", et les options en entier" if any(fee.options_price for fee in payer.fees) else ""
+    return [
+        f"La facture se règle sous {days} jours, par l’un des moyens qu’elle indique.",
+        "En cas de cessation anticipée de la formation ou d’abandon, le prix est dû au prorata des heures "
+        f"suivies{options}.",
+    ]
 
 
 def get_session_details(session: CourseSession) -> dict:

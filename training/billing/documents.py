@@ -1,22 +1,17 @@
-"""PDF rendering of quotes and agreements, from the data stored when they were issued."""
+"""PDF rendering of quotes and agreements, from the data stored at issue, and of payers' statements."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
 from association.finance.documents import get_amounts_data
+from cms.core.dated import today
 from cms.core.french import french_date
 from cms.documents import pdf
-from cms.documents.stored_pdfs import read_file
 from training.billing.rules import BillingDocumentKind
 
 if TYPE_CHECKING:
     from training.billing.models import BillingDocument
-
-
-def get_billing_pdf(document: BillingDocument) -> bytes:
-    """Return the PDF as it was issued. Until the worker has stored it, it is rendered from the same data."""
-    return read_file(document.file) if document.file else render_billing_pdf(document)
 
 
 def render_billing_pdf(document: BillingDocument) -> bytes:
@@ -28,9 +23,6 @@ def render_billing_pdf(document: BillingDocument) -> bytes:
         "training/billing/documents/quote.typ" if is_quote else "training/billing/documents/agreement.typ"
     )
     amounts = get_amounts_data(list(document.lines.all()), document.content["vat_regime"])
-    acceptance = ""
-    if document.agreed_on:
-        acceptance = f"Accord de {document.agreed_by}, le {french_date(document.agreed_on)}."
     details = {
         "title": f"{title} n° {document.number}",
         "alone": is_self_funded,
@@ -38,6 +30,10 @@ def render_billing_pdf(document: BillingDocument) -> bytes:
         "due_on": document.due_on,
         "payer": document.payer.splitlines(),
         "siret": document.siret,
-        "agreed": acceptance,
     }
-    return pdf.compile(template, document.content | amounts | details)
+    return pdf.compile(template, document.content | amounts | details, made_on=document.issued_on)
+
+
+def render_statement(data: dict) -> bytes:
+    """Render a payer's statement of attendance, dated today."""
+    return pdf.compile("cms/documents/tables.typ", data | {"about": f"Au {french_date(today())}"})

@@ -15,7 +15,7 @@ from association.people.espace.pages import PersonalAreaMixin
 from cms.backoffice.private_files import generated_file_response
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from training.billing.documents import get_billing_pdf
+from training.billing.document_kinds import get_billing_pdf
 from training.billing.models import BillingDocument
 from training.billing.payer_proof import PayerProof
 from training.billing.proof_download import get_proof_response
@@ -58,7 +58,7 @@ def get_proof(user: User) -> PayerProof:
 class ProofView(PersonalAreaMixin, View):
     needs_person = True
 
-    def get(self, request):
+    def post(self, request):
         return get_proof_response(request, proof=get_proof(request.user), key=f"user:{request.user.pk}")
 
 

@@ -3,6 +3,7 @@
 from datetime import date
 from decimal import Decimal
 
+from django.contrib.contenttypes.fields import GenericRelation
 from django.core.validators import MinValueValidator
 from django.db import models
 from django.db.models import Q
@@ -201,14 +202,12 @@ class BillingDocument(models.Model):
     signed = models.FileField(
         "document signé", upload_to="billing/signed/", storage=private_storage, blank=True, editable=False
     )
-    file = models.FileField(
-        "fichier", upload_to="billing/issued/", storage=private_storage, blank=True, editable=False
-    )
     #: The amended document that was issued after the session or its trainees changed.
     replaced_by = models.ForeignKey(
         "self", models.SET_NULL, null=True, editable=False, related_name="+", verbose_name="remplacé par"
     )
     issued_by = account_field("établi par")
+    issued_documents = GenericRelation("documents.IssuedDocument")
 
     objects = CustomerRecordQuerySet.as_manager()
 

@@ -2,28 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+import hashlib
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from operator import attrgetter
 from statistics import multimode
 from typing import TYPE_CHECKING, TypedDict
 
-from django.db.models import Count, Exists, OuterRef, Q, QuerySet
+from django.db.models import Count, Exists, Model, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from association.finance.models import Invoice, InvoiceLine
 from association.finance.services.files import get_invoice_pdf
-from cms.core.dated import today
-from cms.core.french import french_date
-from cms.documents import pdf
 from cms.documents.archives import build_zip, read_stored_file, sanitize_file_name
+from cms.documents.services import issue_if_changed
 from cms.mail import identity
 from training.billing.attendance_statement import StatementRow, describe_session, summarize
-from training.billing.documents import get_billing_pdf
+from training.billing.document_kinds import STATEMENT, get_billing_pdf
 from training.billing.models import BillingDocument, Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.fees import get_order_fees, get_session_invoices
 from training.catalogue.models import CourseSession
-from training.registration.certificate_files import certificate_pdf
+from training.registration.document_kinds import certificate_pdf
 from training.registration.models import Certificate, Registration
 from training.registration.rules.lifecycle import State
 
@@ -52,6 +52,8 @@ class PayerProof:
     registrations: QuerySet[Registration]
     documents: QuerySet[BillingDocument]
     invoices: QuerySet[Invoice]
+    #: The order, the invoice or the organisations through which the payer is known.
+    holders: Iterable[Model]
 
     @classmethod
     def for_order(cls, order: SignUpRequest) -> PayerProof:
@@ -73,6 +75,7 @@ class PayerProof:
             paid,
             BillingDocument.objects.filter(lines__registration__in=paid, person=None).distinct(),
             Invoice.objects.filter(Q(pk__in=ids) | Q(corrected_invoice__in=ids), person=None),
+            [order],
         )
 
     @classmethod
@@ -87,6 +90,7 @@ class PayerProof:
             Registration.objects.filter(pk__in=lines.values("seat__registration")),
             BillingDocument.objects.filter(organisation__in=employers),
             Invoice.objects.filter(organisation__in=employers),
+            organisations,
         )
 
     @classmethod
@@ -106,6 +110,7 @@ class PayerProof:
             registrations,
             documents.distinct(),
             Invoice.objects.filter(Q(pk=invoice.pk) | Q(corrected_invoice=invoice)),
+            [invoice],
         )
 
     @property
@@ -152,7 +157,10 @@ class PayerProof:
         return years
 
     def build_zip(self, sessions: Sequence[CourseSession]) -> bytes:
-        """Return the archive of some of `get_sessions()`. If there are several, each has a folder."""
+        """Issue the statement of some of `get_sessions()`, and return it in an archive with their papers.
+
+        If there are several sessions, each has a folder.
+        """
         with identity.cache_identity():
             return build_zip(self._iter_files(sessions[::-1]), with_manifest=False)
 
@@ -162,7 +170,7 @@ class PayerProof:
         certificates = self.certificates.filter(registration__session__in=sessions)
         certificates = certificates.select_related(
             "registration__person", "registration__session__course__provider"
-        )
+        ).prefetch_related("issued_documents")
         by_seat = {certificate.registration_id: certificate for certificate in certificates}
         charged = InvoiceLine.objects.uncredited().filter(seat__registration__in=seats)
         lines = {line.seat.registration_id: line for line in charged.select_related("seat").order_by("pk")}
@@ -189,19 +197,31 @@ class PayerProof:
                 yield folder + name, data
         if len(sessions) > 1:
             parts.append({"heading": "Total", "text": summarize(rows), "rows": []})
-        content = {"title": "Relevé des présences", "about": f"Au {french_date(today())}", "parts": parts}
-        yield "Relevé des présences.pdf", pdf.compile("cms/documents/tables.typ", content)
+        yield "Relevé des présences.pdf", self._issue_statement(sessions, parts)
+
+    def _issue_statement(self, sessions: Sequence[CourseSession], parts: list[dict]) -> bytes:
+        """Return the statement that this payer already has, or a new version if a seat has changed."""
+        holders = sorted(self.holders, key=attrgetter("pk"))
+        names = " ".join(f"{holder._meta.label}:{holder.pk}" for holder in holders)
+        period = "session" if len(sessions) == 1 else "year"
+        return issue_if_changed(
+            kind=STATEMENT,
+            record=sessions[0],
+            data={"title": "Relevé des présences", "parts": parts},
+            key=f"{period}:{hashlib.sha256(names.encode()).hexdigest()}",
+            subject=", ".join(map(str, holders)),
+        ).read()
 
     def _iter_papers(self, session: CourseSession) -> Iterator[tuple[str, bytes]]:
         agreements = self.documents.filter(
             session=session, kind=BillingDocumentKind.AGREEMENT, replaced_by=None
         )
-        for agreement in agreements:
+        for agreement in agreements.prefetch_related("issued_documents"):
             yield f"{agreement}.pdf", get_billing_pdf(agreement)
             if agreement.signed:
                 yield read_stored_file(f"{agreement}, signée", agreement.signed)
         invoices = get_session_invoices(session).filter(pk__in=self.invoices.values("pk"))
-        invoices = invoices.prefetch_related("files")
+        invoices = invoices.prefetch_related("issued_documents")
         cancelled = {invoice.pk for invoice in invoices if 0 < invoice.total <= invoice.credited}
         for invoice in invoices:
             folder = CANCELLED_FOLDER if (invoice.corrected_invoice_id or invoice.pk) in cancelled else ""

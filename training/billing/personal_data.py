@@ -5,11 +5,14 @@ from __future__ import annotations
 from django.db.models import QuerySet
 
 from association.finance.personal_data import ACCOUNTING_RECORD_POLICY
+from cms.documents.models import IssuedDocument
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_table
+from training.billing.document_kinds import STATEMENT
 from training.billing.models import BillingDocument, Fee
 from training.billing.services.retention import purge_billing_documents
+from training.catalogue.models import CourseSession
 from training.registration.models import Registration
 from training.registration.personal_data import LABOUR_CODE, session_ended_before
 
@@ -88,4 +91,14 @@ declare_retention(
     basis="Code de commerce, art. L123-22 : pièces comptables, dix ans",
     find_expired=lambda cutoff: BillingDocument.objects.filter(issued_on__lt=cutoff),
     purge=purge_billing_documents,
+)
+declare_retention(
+    "billing.statements",
+    "Relevés des présences remis aux payeurs",
+    months=60,
+    minimum=36,
+    basis=LABOUR_CODE,
+    find_expired=lambda cutoff: IssuedDocument.objects.filter(
+        kind=STATEMENT.code, object_id__in=CourseSession.objects.filter(ends_at__lt=cutoff).values("pk")
+    ),
 )

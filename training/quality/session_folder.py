@@ -16,7 +16,7 @@ from cms.documents import pdf
 from cms.documents.archives import build_zip, read_stored_file, sanitize_file_name
 from cms.mail import identity
 from cms.site.pages.templatetags.figures import figure
-from training.billing.documents import get_billing_pdf
+from training.billing.document_kinds import get_billing_pdf
 from training.billing.services.fees import get_session_invoices
 from training.catalogue.models import CourseSession, Trainer
 from training.catalogue.programme import format_programme
@@ -24,7 +24,7 @@ from training.charter.models import FundingCharter
 from training.quality.models import Complaint, PartnerOpinion, WelcomeDocument
 from training.quality.rules import ProofKind
 from training.quality.session_proofs import get_session_proofs
-from training.registration.certificate_files import certificate_pdf
+from training.registration.document_kinds import certificate_pdf
 from training.registration.documents import attendance_pdf
 from training.registration.models import AttendanceMark, Certificate, Registration, SlotSignature
 from training.registration.models.feedback import QuestionnaireStage
@@ -54,19 +54,19 @@ def _iter_files(session: CourseSession) -> Iterator[tuple[str, bytes]]:
     certificates = Certificate.objects.filter(registration__session=session, revoked_at=None)
     for certificate in certificates.select_related(
         "registration__person", "registration__session__course__provider"
-    ):
+    ).prefetch_related("issued_documents"):
         name = sanitize_file_name(
             f"{certificate.content['person']}, {format_certificate_code(certificate.code)}"
         )
         yield f"Certificats/{name}.pdf", certificate_pdf(certificate)
-    for attachment in session.billing_documents.prefetch_related("lines").order_by("pk"):
+    for attachment in session.billing_documents.prefetch_related("lines", "issued_documents").order_by("pk"):
         name = sanitize_file_name(
             f"{attachment}, {attachment.status_display.lower()}, {attachment.payer_name}"
         )
         yield f"Conventions et factures/{name}.pdf", get_billing_pdf(attachment)
         if attachment.signed:
             yield read_stored_file(f"Conventions et factures/{name}, signée", attachment.signed)
-    for invoice in get_session_invoices(session):
+    for invoice in get_session_invoices(session).prefetch_related("issued_documents"):
         name = sanitize_file_name(f"{invoice}, {invoice.customer_name}")
         yield f"Conventions et factures/{name}.pdf", get_invoice_pdf(invoice)
     for attachment in session.signed_documents.all():
@@ -241,7 +241,7 @@ def _get_charter_in_force(session: CourseSession) -> FundingCharter | None:
         published_at__lte=session.starts_at,
         valid_until__gte=timezone.localdate(session.starts_at),
     )
-    return signed.exclude(document="").order_by("-published_at").first()
+    return signed.exclude(document_checksum="").order_by("-published_at").first()
 
 
 def _feedback(session: CourseSession) -> Iterator[dict]:

@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING
 
 from django.conf import settings
 from django.urls import reverse
+from django.utils import timezone
 
 from cms.core.dated import today
 from cms.core.french import agree, french_date
 from cms.documents import pdf
 from cms.documents.qr_codes import qr_code_svg
-from cms.documents.stored_pdfs import read_file
 from cms.site.pages.templatetags.figures import figure
 from training.catalogue.models.venues import Venue
 from training.registration.rules.certificate_codes import format_certificate_code
@@ -21,25 +21,19 @@ from training.registration.rules.certificate_codes import format_certificate_cod
 if TYPE_CHECKING:
     from training.registration.models import Certificate
 
+TEMPLATE = "training/registration/documents/certificate.typ"
+
 
 def get_certificate_file_name(certificate: Certificate) -> str:
     kind = "certificat" if certificate.content.get("is_training", True) else "attestation"
     return f"{kind}-{format_certificate_code(certificate.code)}.pdf"
 
 
-def certificate_pdf(certificate: Certificate) -> bytes:
-    """Return the stored PDF of a certificate, unless it was revoked or its holder's name verified since."""
-    is_verified_since = certificate.content.get("declared", False) and not certificate.has_self_declared_name
-    if certificate.file and not certificate.revoked_at and not is_verified_since:
-        return read_file(certificate.file)
-    return render_certificate(certificate)
-
-
 def render_certificate(certificate: Certificate) -> bytes:
     """Render a certificate from the content frozen when it was issued.
 
     The provider's current signatory and stamp are printed. If the signatory has changed since, the document
-    is a duplicate dated today. A revoked certificate has no stamp.
+    is a duplicate dated today.
     """
     content = certificate.content
     code = format_certificate_code(certificate.code)
@@ -62,10 +56,9 @@ def render_certificate(certificate: Certificate) -> bytes:
         "signatory": provider.signatory,
         "issued_by": content.get("issued_by", ""),
         "city": provider.signing_city,
-        "has_stamp": bool(provider.stamp) and not certificate.revoked_at,
+        "has_stamp": bool(provider.stamp),
         "issued_on": french_date(certificate.issued_at),
         "duplicated_on": french_date(today()) if is_duplicate else "",
-        "revoked": f"Retiré le {french_date(certificate.revoked_at)}." if certificate.revoked_at else "",
         "code": code,
         "address": check_url,
         "qr": qr_code_svg(check_url),
@@ -74,4 +67,4 @@ def render_certificate(certificate: Certificate) -> bytes:
         if data["has_stamp"]:
             with provider.stamp.storage.open(provider.stamp.name) as stamp:
                 (folder / "stamp.png").write_bytes(stamp.read())
-        return pdf.compile("training/registration/documents/certificate.typ", data, folder=folder)
+        return pdf.compile(TEMPLATE, data, folder=folder, made_on=timezone.localdate(certificate.issued_at))

@@ -183,7 +183,6 @@ declare_retention(
     find_expired=lambda cutoff: SessionDocument.objects.filter(session__ends_at__lt=cutoff),
 )
 connect_file_cleanup(SessionDocument)
-connect_file_cleanup(Certificate)
 declare_retention(
     "registration.certificates",
     "Certificats de formation",

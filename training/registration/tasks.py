@@ -1,9 +1,6 @@
 """The periodic jobs of the registration app."""
 
-from cms.documents.stored_pdfs import select_files_to_store, store_pdf
 from cms.ops.jobs.registry import periodic
-from training.registration.certificate_files import render_certificate
-from training.registration.models import Certificate
 from training.registration.services import cancelling, certificates, changes, feedback, guests, notifications
 
 
@@ -43,11 +40,6 @@ def delete_expired_requests() -> None:
     guests.delete_expired_requests()
 
 
-@periodic("registration.store_files", label="Archiver les PDF des certificats", cron="*/5 * * * *")
-def store_certificates() -> None:
-    """Store the PDF of the certificates that have none. Those that nobody signs wait for a signatory."""
+@periodic("registration.verified_names", label="Certificats dont le nom a été vérifié", cron="*/5 * * * *")
+def update_certificates() -> None:
     certificates.record_verified_names()
-    missing = Certificate.objects.filter(file="", revoked_at=None)
-    signed = missing.exclude(registration__session__course__provider__signatory="")
-    for certificate in select_files_to_store(signed):
-        store_pdf(certificate, render_certificate)

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from functools import partial
+from itertools import pairwise
 
 import django_filters
 from django.db.models import Model
@@ -24,14 +25,17 @@ from association.finance.backoffice.chorus_pro import (
 from association.finance.backoffice.customers import BillingDetailsView, SectorsView, link_to_billing_details
 from association.finance.backoffice.free_invoice import FreeInvoiceView
 from association.finance.card.models import Checkout
+from association.finance.document_kinds import INVOICE
+from association.finance.documents import render_invoice
 from association.finance.factur_x import Variant
-from association.finance.models import Invoice, InvoiceFile, Payment
+from association.finance.models import Invoice, Payment
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.finance.rules import InvoiceState, Source
-from association.finance.services.files import get_invoice_pdf, render_for_deposit
+from association.finance.services.files import get_invoice_pdf
 from association.finance.services.reminders import get_invoices_to_remind
 from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link, link_to_record, tone_by
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
+from cms.backoffice.issued_documents import get_download_url
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.search import Number
@@ -40,6 +44,8 @@ from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectVi
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import euros, french_date
+from cms.documents.models import IssuedDocument
+from cms.documents.services import get_versions
 
 #: A number such as F2026-0001, with or without its dash.
 LEDGER_NUMBER = Number(r"(?P<number__startswith>[A-Z]{1,2}\d{4})(?P<number__endswith>\d{4,5})")
@@ -57,16 +63,13 @@ class InvoicePdfView(PermissionCheckedMixin, View):
         invoice = get_object_or_404(Invoice.objects.for_staff(request.user).with_balance(), pk=pk)
         variant = request.GET.get("variant", "")
         if variant in DEPOSIT_SUFFIXES:
-            content = render_for_deposit(invoice, Variant(variant))
+            content = render_invoice(invoice, Variant(variant))
             return generated_file_response(content, f"{invoice.number}_{DEPOSIT_SUFFIXES[variant]}.pdf")
-        for former in invoice.files.exclude(replaced_on=None):
-            if request.GET.get("version") == str(former.pk):
-                return generated_file_response(former.read(), f"{invoice.number} remplacé.pdf")
         return generated_file_response(get_invoice_pdf(invoice), f"{invoice.number}.pdf")
 
 
-def link_to_former_file(former: InvoiceFile, invoice: Invoice) -> str:
-    return link("Ancien PDF", reverse("invoice:pdf", args=[invoice.pk], query={"version": former.pk}))
+def link_to_former_file(former: IssuedDocument, invoice: Invoice) -> str:
+    return link(f"Ancien PDF, {former.version_name}", get_download_url(former))
 
 
 def describe_deadline(invoice: Invoice) -> str:
@@ -156,8 +159,8 @@ class InvoiceInspectView(RecordInspectView):
         subject = link_to_record(origin, invoice.subject) if origin else invoice.subject
         outstanding = euros(invoice.outstanding) if invoice.outstanding else ""
         former_files = [
-            (f"Remplacé le {former.replaced_on:%d/%m/%Y}", partial(link_to_former_file, former))
-            for former in invoice.files.exclude(replaced_on=None)
+            (f"Remplacé le {later.issued_on:%d/%m/%Y}", partial(link_to_former_file, former))
+            for former, later in pairwise(get_versions(INVOICE, invoice))
         ]
         document = [
             ("Document", lambda _: link("Télécharger (PDF)", pdf_url)),

@@ -11,11 +11,13 @@ from association.finance.backoffice import actions
 from association.finance.backoffice.accounts import link_to_customer
 from association.finance.backoffice.invoices import LEDGER_NUMBER
 from association.finance.bank.backoffice import describe_bank_lines
+from association.finance.document_kinds import RECEIPT
 from association.finance.journal.models import JournalEntry
 from association.finance.models import Payment
-from association.finance.receipts import get_receipt_response
-from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, StatusColumn, Tone, link, link_to_record
+from association.finance.receipt_download import get_receipt_response
+from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, StatusColumn, Tone, link_to_record
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
+from cms.backoffice.issued_documents import build_issued_section, download_button
 from cms.backoffice.search import Number
 from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
@@ -27,7 +29,7 @@ class ReceiptView(PermissionCheckedMixin, View):
     model = Payment
     permission_required = "view"
 
-    def get(self, request, pk):
+    def post(self, request, pk):
         return get_receipt_response(get_object_or_404(Payment.objects.for_staff(request.user), pk=pk))
 
 
@@ -38,7 +40,7 @@ class PaymentInspectView(RecordInspectView):
 
     def get_sections(self):
         payment = self.object
-        receipt = link("Télécharger (PDF)", reverse("payment:receipt", args=[payment.pk]))
+        receipt = download_button("Télécharger (PDF)", reverse("payment:receipt", args=[payment.pk]))
         fields = [
             ("Client", link_to_customer),
             "received_on",
@@ -65,7 +67,7 @@ class PaymentInspectView(RecordInspectView):
         sections = [self.build_fields_section("Informations", fields)]
         if uses:
             sections.append(TableSection("Affectation", ["Document", "Objet", "Montant"], uses))
-        return sections
+        return [*sections, build_issued_section(payment, self.request.user, RECEIPT, heading="Reçus remis")]
 
 
 def describe_entries(payment: Payment) -> str:

@@ -11,12 +11,14 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
+from association.finance.document_kinds import INVOICE
+from association.finance.documents import render_invoice
 from association.finance.factur_x import Variant
 from association.finance.journal.models import FinancialYear, JournalLine
 from association.finance.journal.posting import get_customer_code
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.rules import MAX_ORDER_NUMBER_LENGTH
-from association.finance.services.files import render_for_deposit, store_invoice_pdf
+from association.finance.services.files import store_invoice_pdf
 from association.finance.services.invoices import Customer, lock_invoices
 from association.organisations.models import Organisation
 from association.organisations.services.contacts import set_billing_email
@@ -24,6 +26,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
+from cms.documents.services import add_version
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -154,7 +157,7 @@ def build_batch(invoices: Collection[Invoice]) -> bytes:
     content = io.BytesIO()
     with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:
         for invoice in invoices:
-            archive.writestr(f"{invoice.number}.pdf", render_for_deposit(invoice, Variant.CHORUS_PRO))
+            archive.writestr(f"{invoice.number}.pdf", render_invoice(invoice, Variant.CHORUS_PRO))
     return content.getvalue()
 
 
@@ -274,9 +277,9 @@ def _replace_references(invoice: Invoice, references: Mapping[str, str], user: U
         changes["seller_siret"] = ["", seller["siret"]]
     if changes:
         store_invoice_pdf(invoice=invoice)
-        invoice.files.filter(replaced_on=None).update(replaced_on=today())
         Invoice.objects.filter(pk=invoice.pk).update(seller=seller, **references)
-        store_invoice_pdf(invoice=invoice)
+        content = render_invoice(Invoice.objects.get(pk=invoice.pk))
+        add_version(kind=INVOICE, record=invoice, content=content, reason="Références corrigées")
         audit.record(invoice, "finance.chorus_pro", user=user, changes=changes)
 
 

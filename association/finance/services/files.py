@@ -1,44 +1,27 @@
-"""Services that keep the PDF of each invoice, so that everybody gets the file that was issued."""
+"""Services that hand out the PDF of an invoice or of a receipt, as it was issued."""
 
-from django.core.files.base import ContentFile
-from django.db import transaction
-
+from association.finance.document_kinds import INVOICE, RECEIPT
 from association.finance.documents import render_invoice
-from association.finance.factur_x import Variant
-from association.finance.models import Invoice
-from association.finance.seller import get_seller
+from association.finance.models import Invoice, Payment
+from association.finance.receipts import get_receipt_data
+from cms.documents.services import issue_if_changed, read_document, store_document
 
 
-@transaction.atomic
 def store_invoice_pdf(*, invoice: Invoice) -> bytes:
-    """Return the stored PDF of an invoice. The first call renders it, once even if two calls race.
+    """Return the PDF of an invoice, after storing it if it has none.
 
     The statement of an imported call is never stored, because it was not issued.
     """
-    invoice = Invoice.objects.select_for_update(of=("self",)).get(pk=invoice.pk)
-    if stored := invoice.files.filter(replaced_on=None).first():
-        return stored.read()
-    content = _render(invoice)
-    if not invoice.is_imported:
-        invoice.files.create(file=ContentFile(content, f"{invoice.number}.pdf"))
-    return content
+    if invoice.is_imported:
+        return render_invoice(invoice)
+    return store_document(kind=INVOICE, record=invoice).read()
 
 
 def get_invoice_pdf(invoice: Invoice) -> bytes:
-    """Return the PDF of an invoice for a download, without writing anything.
-
-    An invoice issued by version 1.0 has no file until the worker has stored it. It is meanwhile rendered
-    from the same data. An imported call is always rendered.
-    """
-    stored = next((file for file in invoice.files.all() if file.replaced_on is None), None)
-    return stored.read() if stored else _render(invoice)
+    """Return the PDF of an invoice for a download, without writing anything."""
+    return read_document(INVOICE, invoice)
 
 
-def render_for_deposit(invoice: Invoice, variant: Variant) -> bytes:
-    """Return a copy of an invoice for the portal of Chorus Pro. It is never stored."""
-    return _render(invoice, variant)
-
-
-def _render(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> bytes:
-    invoice.seller = get_seller(invoice)
-    return render_invoice(invoice, variant)
+def issue_receipt(*, payment: Payment) -> bytes:
+    """Return the PDF receipt of a payment: a new version once it is cancelled, refunded or used otherwise."""
+    return issue_if_changed(kind=RECEIPT, record=payment, data=get_receipt_data(payment)).read()

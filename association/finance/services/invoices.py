@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import partial
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -185,9 +186,10 @@ def _save_numbered(
         send_invoice_later(invoice)
         return invoice
     message = send_invoice(invoice) if send else None
-    # A user may download it at once. The worker stores what a program has issued, and an invoice that
-    # replaces others, whose payments are not carried over yet.
-    if user and not message and not replaces:
+    # A user may download it at once. The worker stores what a program has issued.
+    if user and not message and replaces:  # The payments of the former invoices are not carried over yet.
+        transaction.on_commit(partial(store_invoice_pdf, invoice=invoice))
+    elif user and not message:
         store_invoice_pdf(invoice=invoice)
     return invoice
 

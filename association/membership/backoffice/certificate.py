@@ -6,17 +6,19 @@ from typing import TYPE_CHECKING, Any
 
 from django import forms
 from django.db.models import Model
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.urls import reverse
 from wagtail.admin.widgets.button import Button
 
 from association.membership import documents
 from association.membership.models import Membership
 from association.membership.rules.lifecycle import Status
+from association.membership.services.certificates import issue_certificate
 from association.organisations.models import Organisation
 from cms.backoffice import detail_buttons
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.transitions import ActionView
+from cms.core.primary_keys import parse_pk
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -35,7 +37,7 @@ class CertificateForm(forms.Form):
 
 
 class CertificateView(ActionView):
-    """The form that downloads a certificate. With `?organisation=`, it is already answered."""
+    """The form that downloads a certificate. With `?organisation=`, it is filled in."""
 
     model = Membership
     label = "Attestation d’adhésion"
@@ -48,14 +50,11 @@ class CertificateView(ActionView):
         "Les représentants peuvent aussi la télécharger dans Mon espace.",
     ]
 
-    def get_form_kwargs(self) -> dict[str, Any]:
-        return {"data": self.request.GET or None} | super().get_form_kwargs()
-
-    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        return self.post(request) if request.GET else super().get(request, *args, **kwargs)
+    def get_initial(self) -> dict[str, Any]:
+        return {"organisation": parse_pk(self.request.GET.get("organisation"))}
 
     def form_valid(self, form: forms.Form) -> HttpResponse:
-        pdf = documents.render_certificate(form.cleaned_data["organisation"])
+        pdf = issue_certificate(organisation=form.cleaned_data["organisation"])
         return generated_file_response(pdf, documents.CERTIFICATE_FILENAME)
 
 

@@ -15,7 +15,6 @@ from wagtail.admin.widgets.button import Button
 
 from association.custom_fields.lists import CustomColumnsMixin
 from association.finance.backoffice.accounts import ACCOUNT_TAB
-from association.membership import documents
 from association.membership.backoffice.certificate import CertificateView
 from association.membership.backoffice.filters import MembershipFilterSet
 from association.membership.backoffice.member_list import (
@@ -41,6 +40,7 @@ from association.membership.backoffice.requirements import (
 )
 from association.membership.backoffice.timeline import build_timeline
 from association.membership.backoffice.welcome import WelcomeView, get_uncalled_notices
+from association.membership.document_kinds import SIGNATURE_PROOF
 from association.membership.dues.backoffice.dues import format_state, get_arrears_notices, get_due_tone
 from association.membership.joining.backoffice import detail_sections
 from association.membership.leaving.models import Resignation
@@ -68,6 +68,7 @@ from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSect
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import get_last_day
 from cms.core.french import euros, format_count, format_list, french_date
+from cms.documents.services import read_document
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -109,7 +110,7 @@ class SignatureProofView(PermissionCheckedMixin, View):
         related = ("signature__membership__organisation", "signature__text", "user")
         online = get_object_or_404(OnlineSignature.objects.select_related(*related), pk=pk)
         return generated_file_response(
-            documents.render_signature_proof(online), f"preuve-{online.reference}.pdf"
+            read_document(SIGNATURE_PROOF, online), f"preuve-{online.reference}.pdf"
         )
 
 

@@ -30,6 +30,7 @@ from association.membership.backoffice.memberships import (
 from association.membership.backoffice.memberships import memberships as membership_viewset
 from association.membership.backoffice.requirements import annotate_missing_signatures
 from association.membership.confirmations.backoffice.confirmations import build_confirmations_section
+from association.membership.document_kinds import CERTIFICATE
 from association.membership.mail_audiences import MEMBERS
 from association.membership.models import Confirmation, Membership
 from association.membership.organisation_page.backoffice import SendPageLinkView
@@ -52,6 +53,7 @@ from association.people.models import Affiliation
 from cms.backoffice.detail_buttons import get_detail_buttons
 from cms.backoffice.display import StatusColumn, display_value, link, link_to_record, mailto, tone_by
 from cms.backoffice.filters import get_as_of_date
+from cms.backoffice.issued_documents import build_issued_section
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.mail.sections import build_messages_section
 from cms.backoffice.search import Number
@@ -198,11 +200,18 @@ class MemberOrganisationInspectView(OrganisationInspectView):
             notes = [build_notes_section(organisation)]
         if self.membership:
             sections.append(DeferredSections(MEMBERSHIP_TAB, self.build_membership_tab))
+            sections.append(DeferredSections(MEMBERSHIP_TAB, lambda: [self.build_certificates_section()]))
             if user.has_perm(VIEW_DUES_PERMISSION):
                 sections.append(DeferredSections(ACCOUNT_TAB, lambda: [dues_section(self.memberships)]))
         sections += [*super().get_sections(), *notes]
         # Most tabs of another organisation would be empty, and only building them tells which.
         return sections if self.memberships else build_deferred(sections)
+
+    def build_certificates_section(self) -> TableSection | None:
+        heading = "Attestations délivrées"
+        return build_issued_section(
+            self.object, self.request.user, CERTIFICATE, heading=heading, tab=MEMBERSHIP_TAB
+        )
 
     def build_membership_tab(self) -> list:
         user = self.request.user

@@ -14,16 +14,19 @@ from association.membership.confirmations.proposal_fields import (
     get_proposal_field_label,
     sort_field_names,
 )
+from association.membership.document_kinds import SIGNATURE_PROOF
 from association.membership.models import ChangeProposal, Confirmation, Membership, OnlineSignature
 from association.membership.organisation_page.overview import OverviewMixin
 from association.membership.organisation_page.services import Access
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
+from association.membership.services.certificates import issue_certificate
 from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
 from association.people.models import Affiliation
 from cms.backoffice.private_files import generated_file_response
 from cms.core.dated import has_ended, today
+from cms.documents.services import read_document
 from cms.site.pages.layout.pagination import paginate
 
 PEOPLE_PER_PAGE = 50
@@ -143,7 +146,7 @@ class SignatureProofView(PersonalAreaMixin, View):
             OnlineSignature.objects.visible_to(request.user).select_related(*related), pk=pk
         )
         return generated_file_response(
-            documents.render_signature_proof(online), f"preuve-{online.reference}.pdf"
+            read_document(SIGNATURE_PROOF, online), f"preuve-{online.reference}.pdf"
         )
 
 
@@ -152,10 +155,10 @@ class CertificateView(PersonalAreaMixin, View):
 
     needs_person = True
 
-    def get(self, request, pk):
+    def post(self, request, pk):
         organisation = get_object_or_404(Organisation.objects.represented_by(request.user).members(), pk=pk)
         return generated_file_response(
-            documents.render_certificate(organisation), documents.CERTIFICATE_FILENAME
+            issue_certificate(organisation=organisation), documents.CERTIFICATE_FILENAME
         )
 
 

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.contrib.contenttypes.fields import GenericRelation
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.urls import reverse
@@ -204,6 +205,7 @@ class Organisation(CustomValuesModel, QuickClusterableModel):
     search_text = models.TextField(editable=False, default="")
     created_at = models.DateTimeField("créée le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
+    issued_documents = GenericRelation("documents.IssuedDocument")
 
     objects = OrganisationQuerySet.as_manager()
 

@@ -21,6 +21,7 @@ class Migration(migrations.Migration):
                 ('kind', models.CharField(max_length=40, verbose_name='nature')),
                 ('object_id', models.PositiveBigIntegerField(verbose_name='n° de la fiche')),
                 ('key', models.CharField(blank=True, max_length=200, verbose_name='clé')),
+                ('subject', models.CharField(blank=True, max_length=200, verbose_name='objet')),
                 ('version', models.PositiveIntegerField(verbose_name='version')),
                 ('issued_on', models.DateField(verbose_name='émis le')),
                 ('reason', models.TextField(blank=True, verbose_name='motif')),

@@ -4,12 +4,10 @@ from __future__ import annotations
 
 import hashlib
 import json
-import uuid
 from datetime import date
-from functools import partial
 from typing import TYPE_CHECKING
 
-from django.core.files.base import ContentFile
+from django.core.exceptions import ObjectDoesNotExist
 from django.db import transaction
 from django.db.models import QuerySet
 
@@ -17,13 +15,13 @@ from association.governance.models import Body, Resolution
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.documents.blocks import render_pdf
+from cms.documents.services import add_version
+from observatory.document_kinds import EDITION
 from observatory.models import (
     Annex,
     Edition,
     ObservatorySettings,
 )
-from observatory.reports import rendering
 from observatory.reports.content import EditionContent
 from observatory.reports.models import compute_edition_checksum
 
@@ -37,10 +35,11 @@ def get_content_digest(content: dict) -> str:
     return hashlib.sha256(json.dumps(content | ignored, sort_keys=True).encode()).hexdigest()
 
 
-def _save_with_pdf(edition: Edition) -> None:
-    pdf = render_pdf(rendering.build_document(edition.content, edition.reference, edition.approval))
+def _save_with_pdf(edition: Edition, *, on: date, reason: str = "") -> None:
+    pdf = EDITION.render(edition)
     edition.sha256 = compute_edition_checksum(edition.content, pdf)
-    edition.file.save(f"{uuid.uuid4().hex}.pdf", ContentFile(pdf))
+    edition.save()
+    add_version(kind=EDITION, record=edition, content=pdf, issued_on=on, reason=reason)
 
 
 @transaction.atomic
@@ -95,7 +94,7 @@ def freeze_edition(
         frozen_on=on or today(),
         frozen_by=user,
     )
-    _save_with_pdf(edition)
+    _save_with_pdf(edition, on=edition.frozen_on)
     audit.record(
         edition, "observatory.freeze", user=user, changes={"reason": ["", reason]} if reason else None
     )
@@ -154,8 +153,7 @@ def approve_edition(*, edition: Edition, resolution: Resolution | None, user: Us
     edition.resolution = resolution
     edition.save(update_fields=["resolution"])
     if previous != resolution and not (edition.published_on or edition.deliveries.exists()):
-        transaction.on_commit(partial(edition.file.storage.delete, edition.file.name))
-        _save_with_pdf(edition)
+        _save_with_pdf(edition, on=today(), reason="Vote d’approbation")
     audit.record(edition, "observatory.approve", changes={"resolution": [previous, resolution]}, user=user)
 
 
@@ -181,6 +179,6 @@ def get_integrity_error(edition: Edition) -> str:
             with Annex.objects.get(pk=annex["key"]).file.open("rb") as file:
                 if hashlib.sha256(file.read()).hexdigest() != annex["sha256"]:
                     return "an annex changed"
-    except FileNotFoundError, Annex.DoesNotExist:
+    except FileNotFoundError, ObjectDoesNotExist:
         return "a file is missing"
     return ""

@@ -109,7 +109,6 @@ def test_accountant_answers_for_an_unknown_sector_completes_and_downloads_togeth
     plain = client.get(reverse("invoice:pdf", args=[invoices[0].pk]), {"variant": "plain"}).content
     assert not PdfReader(io.BytesIO(plain)).attachments
     assert list(map(get_invoice_pdf, invoices)) == stored and Invoice.objects.to_deposit().count() == 2
-    former = invoices[0].files.first()
-    response = client.get(reverse("invoice:pdf", args=[invoices[0].pk]), {"version": former.pk})
-    assert response.content == former.read()
+    former = invoices[0].issued_documents.first()
+    assert client.get(reverse("issued_document", args=[former.pk])).getvalue() == former.read()
     assert "Ancien PDF" in client.get(invoices[0].get_backoffice_url()).text

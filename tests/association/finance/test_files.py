@@ -8,17 +8,19 @@ import pytest
 from django.apps import apps
 from django.test import TransactionTestCase
 
-from association.finance.models import Invoice, InvoiceFile
-from association.finance.services import files
+from association.finance import documents
+from association.finance.models import Invoice, Payment
 from association.finance.services.chorus_pro import correct_references
 from association.finance.services.deletion import delete_invoices
-from association.finance.services.files import get_invoice_pdf, store_invoice_pdf
+from association.finance.services.files import get_invoice_pdf, issue_receipt, store_invoice_pdf
 from association.finance.services.invoices import issue_credit_note
+from association.finance.services.payments import cancel_payment
 from association.finance.services.sending import resend_invoice
-from association.finance.tasks import store_missing_files
 from association.organisations.services.contacts import set_billing_email
+from cms.documents.models import IssuedDocument
+from cms.documents.services import store_missing_documents
 from cms.mail.models import Attachment, Message
-from tests.association.finance.factories import IBAN, make_invoice, reload_invoice, set_finance_settings
+from tests.association.finance.factories import IBAN, make_invoice, pay, reload_invoice, set_finance_settings
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.concurrency import run_race, without_locks
 from tests.factories import OrganisationFactory
@@ -62,30 +64,31 @@ def test_billing_contact_comes_after_the_address_of_the_invoice_and_before_the_u
 def test_worker_stores_once_with_the_ways_to_pay_of_the_day_of_issue(hospital):
     invoice = make_invoice(organisation=hospital)
     set_finance_settings(iban=NEW_IBAN)
-    store_missing_files()
-    assert store_invoice_pdf(invoice=invoice) == invoice.files.get().read()
+    store_missing_documents()
+    assert store_invoice_pdf(invoice=invoice) == invoice.issued_documents.get().read()
     assert IBAN in parse_pdf(get_invoice_pdf(invoice)).words
 
 
 def test_demonstration_renders_an_invoice_only_when_it_is_opened(hospital, settings):
     settings.DEMO = True
     invoice = make_invoice(organisation=hospital)
-    store_missing_files()
-    assert not invoice.files.exists()
+    store_missing_documents()
+    assert not invoice.issued_documents.exists()
     assert IBAN in parse_pdf(get_invoice_pdf(invoice)).words
 
 
 def test_call_imported_on_an_empty_site_shows_the_network_of_today_and_is_never_stored():
     invoice = make_invoice(imported=True)
-    store_missing_files()
-    assert store_invoice_pdf(invoice=invoice) and not invoice.files.exists()
+    store_missing_documents()
+    assert store_invoice_pdf(invoice=invoice) and not invoice.issued_documents.exists()
     set_finance_settings()
     assert IBAN in parse_pdf(get_invoice_pdf(reload_invoice(invoice))).words
     assert issue_credit_note(invoice=invoice, reason="Erreur", send=False).seller["siren"] == SIRET[:9]
-    store_missing_files()
+    store_missing_documents()
     set_finance_settings(iban=NEW_IBAN)
     assert (
-        NEW_IBAN in parse_pdf(get_invoice_pdf(reload_invoice(invoice))).words and not invoice.files.exists()
+        NEW_IBAN in parse_pdf(get_invoice_pdf(reload_invoice(invoice))).words
+        and not invoice.issued_documents.exists()
     )
 
 
@@ -103,16 +106,27 @@ def test_corrected_references_make_a_new_file_and_keep_the_former(hospital):
     sent = get_invoice_pdf(invoice)
     for _ in range(2):
         correct(invoice, siret="73282932000082", order_number="EJ-42")
-    former, current = invoice.files.all()
-    assert former.read() == sent and former.replaced_on
+    former, current = invoice.issued_documents.all()
+    assert former.read() == sent
     assert current.read() == get_invoice_pdf(invoice) and "EJ-42" in parse_pdf(current.read()).words
 
 
+def test_receipt_stays_as_it_was_given_and_a_cancellation_is_a_version_that_names_it(hospital):
+    payment = pay(make_invoice(organisation=hospital))
+    given = issue_receipt(payment=payment)
+    set_finance_settings(iban=NEW_IBAN)
+    assert issue_receipt(payment=Payment.objects.get()) == given
+    cancel_payment(payment=payment, reason="Chèque impayé")
+    words = " ".join(parse_pdf(issue_receipt(payment=Payment.objects.get())).words.split())
+    assert "remplace la version 1" in words and "plus valable" in words
+    assert payment.issued_documents.first().read() == given
+
+
 def test_purge_deletes_the_file(hospital, django_capture_on_commit_callbacks):
-    file = make_invoice(organisation=hospital, send=True).files.get().file
+    file = make_invoice(organisation=hospital, send=True).issued_documents.get().file
     with django_capture_on_commit_callbacks(execute=True):
         delete_invoices(Invoice.objects.all())
-    assert not InvoiceFile.objects.exists() and not file.storage.exists(file.name)
+    assert not IssuedDocument.objects.exists() and not file.storage.exists(file.name)
 
 
 @pytest.mark.postgresql
@@ -122,5 +136,5 @@ class FileRaces(TransactionTestCase):
             invoice = make_invoice()
             store = partial(store_invoice_pdf, invoice=invoice)
             with locks():
-                outcomes = run_race(store, store, before=[(files, "render_invoice")])
-            assert (outcomes, invoice.files.count()) == ([first_outcome, "done"], 1)
+                outcomes = run_race(store, store, before=[(documents, "get_seller")])
+            assert (outcomes, invoice.issued_documents.count()) == ([first_outcome, "done"], 1)

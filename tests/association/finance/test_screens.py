@@ -48,12 +48,12 @@ def test_only_the_representative_sees_invoices_and_receipts(client):
     rejected = pay(invoice, amount=5)
     cancel_payment(payment=rejected, reason="Rejet")
     urls = [reverse("espace_receipt", args=[row.pk]) for row in (payment, rejected)]
-    urls.append(reverse("espace_invoice", args=[invoice.pk]))
     for organisation, status in ((clinic, 200), (OrganisationFactory(), 404)):
         client.force_login(make_representative(organisation))
         text = get_html(client.get(reverse("espace_invoices")))
         assert {part in text for part in ("70,00 €", IBAN, payment.number)} == {status == 200}
-        assert {client.get(url).status_code for url in urls} == {status}
+        assert {client.post(url).status_code for url in urls} == {status}
+        assert client.get(reverse("espace_invoice", args=[invoice.pk])).status_code == status
 
 
 def test_training_manager_cannot_reach_dues(staff_client):

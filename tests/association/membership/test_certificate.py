@@ -7,9 +7,9 @@ from django.urls import reverse
 
 from association.governance.bodies.signatories import Signatory
 from association.governance.models import Seat
-from association.membership.documents import render_certificate
 from association.membership.dues.services.dues import call_due
 from association.membership.models import Due
+from association.membership.services.certificates import issue_certificate
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.finance.factories import pay
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.django_db
 
 
 def read_certificate(organisation):
-    return " ".join(parse_pdf(render_certificate(organisation)).words.split())
+    return " ".join(parse_pdf(issue_certificate(organisation=organisation)).words.split())
 
 
 def test_certificate_mentions_the_dues_only_once_they_are_paid_in_full():
@@ -57,7 +57,7 @@ def test_certificate_has_a_space_for_the_signature_of_the_president(monkeypatch)
 
 def test_candidate_has_no_certificate():
     with pytest.raises(BusinessRuleError, match="pas d’adhésion active"):
-        render_certificate(factories.create_candidate().organisation)
+        issue_certificate(organisation=factories.create_candidate().organisation)
 
 
 def test_representative_downloads_only_that_of_their_member(client):
@@ -71,5 +71,5 @@ def test_representative_downloads_only_that_of_their_member(client):
     client.force_login(user)
     urls = [reverse("espace_membership_certificate", args=[row.pk]) for row in (mine, other, candidate)]
     assert urls[0] in client.get(reverse("espace_organisation_detail", args=[mine.pk])).text
-    assert [client.get(url).status_code for url in urls] == [200, 404, 404]
-    assert "Votre rôle a peut-être pris fin" in client.get(urls[1]).text
+    assert [client.post(url).status_code for url in urls] == [200, 404, 404]
+    assert "Votre rôle a peut-être pris fin" in client.post(urls[1]).text

@@ -5,6 +5,7 @@ from datetime import timedelta
 from association.finance.links import InvoiceLink, InvoiceReturnLink
 from association.finance.models import BankLine, Invoice, Payment
 from association.finance.services.chorus_pro import record_deposit
+from association.finance.services.files import store_invoice_pdf
 from association.finance.services.invoices import Customer, write_off
 from association.organisations.models import Organisation
 from cms.core.dated import today
@@ -18,6 +19,7 @@ def populate(canary):
     write_off(invoice=make_invoice(customer=customer, subject="Perdue"), reason="Liquidation")
     record_deposit(invoices=[make_invoice(customer=customer, subject="Déposée")], deposited_on=today())
     pay(make_invoice(customer=customer), amount=150, reference="Trop-perçu")
+    store_invoice_pdf(invoice=Invoice.objects.get(subject="En retard"))
     for is_ignored in (False, True):
         BankLine.objects.create(booked_on=today(), amount=100, label=f"VIR {canary}", is_ignored=is_ignored)
 
@@ -32,6 +34,9 @@ def get_payment_pk():
 
 URL_PARAMETERS = {
     ("/admin/bankline/reopen/", "pk"): lambda: BankLine.objects.get(is_ignored=True).pk,
+    ("/admin/documents-emis/", "pk"): lambda: (
+        Invoice.objects.get(subject="En retard").issued_documents.get().pk
+    ),
     ("/admin/invoice/", "pk"): get_late_invoice_pk,
     ("/admin/invoice/client/", "pk"): lambda: Organisation.objects.members().first().pk,
     ("/admin/customer_chooser/", "pk"): lambda: Organisation.objects.members().first().pk,

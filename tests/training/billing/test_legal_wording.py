@@ -1,7 +1,11 @@
 """Tests of the wording that the Code du travail requires. Each test names its article."""
 
-import pytest
+from importlib import import_module
 
+import pytest
+from django.apps import apps
+
+from association.finance.models import FinanceSettings
 from association.finance.services.files import get_invoice_pdf
 from association.organisations.models import Region, TerritorySettings
 from cms.core.errors import BusinessRuleError
@@ -17,6 +21,8 @@ from training.catalogue.models import Course, CourseSession, TrainingProvider
 from training.registration.services.registering import register
 
 pytestmark = pytest.mark.django_db
+
+MIGRATION = import_module("training.billing.migrations.0011_move_document_files")
 
 
 @shared_fixture
@@ -83,11 +89,39 @@ def test_course_page_advertises_the_number_as_article_l6352_12_requires(trainee,
     assert "Jeux de rôle filmés" in page
 
 
+def test_agreement_of_version_1_2_keeps_its_clauses(trainee):
+    document = issue_document("agreement")
+    session = document.session
+    content = dict(document.content)
+    del document.content["course_clauses"], document.content["payment_clauses"]
+    document.content["conditions"] = {
+        "capacity": session.capacity or 0,
+        "registered": session.taken,
+        "remote_percent": 0,
+        "methods": session.course.teaching_methods,
+        "payment_days": FinanceSettings.current().training_payment_days,
+        "has_options": False,
+    }
+    document.save()
+    MIGRATION.convert_content(apps, None)
+    document.refresh_from_db()
+    assert document.content == content
+
+
 def test_agreement_of_version_1_0_does_not_gain_the_new_wording(trainee):
     document = issue_document("agreement")
     content = document.content
-    del content["conditions"], content["replaces"], content["is_flat"], content["seller"]["declaration"]
+    del (
+        content["course_clauses"],
+        content["payment_clauses"],
+        content["replaces"],
+        content["is_flat"],
+        content["seller"]["declaration"],
+    )
     content["seller"]["activity_number"] = "76 81 00000 81"
+    document.save()
+    MIGRATION.convert_content(apps, None)
+    document.refresh_from_db()
     pdf = render_billing_pdf(document)
     assert says(pdf, "Déclaration d’activité n° 76 81 00000 81")
     assert not any(says(pdf, words) for words in ("préfet", "Effectif", "abandon"))

@@ -2,6 +2,7 @@
 
 import io
 import zipfile
+from datetime import timedelta
 
 import pytest
 from django.urls import reverse
@@ -11,6 +12,7 @@ from association.finance.links import InvoiceLink
 from association.finance.models import Invoice
 from association.finance.services.invoices import issue_credit_note
 from association.organisations.models import Organisation
+from association.people.models import Person
 from tests import factories
 from tests.clock import advance_clock
 from tests.cms.documents.pdf_parser import parse_pdf
@@ -60,7 +62,7 @@ def test_order_gets_the_proof_of_the_seats_that_it_pays(session, client):
     close(session, absent="Costier")
     issue_to_all(session, "invoice")
     assert "?justificatifs" in client.get(OrderLink(order).path).text
-    archive = open_zip(client.get(OrderLink(order).path, {"justificatifs": ""}))
+    archive = open_zip(client.post(f"{OrderLink(order).path}?justificatifs"))
     kinds = [name.split()[0] for name in archive.namelist()]
     assert kinds == ["Certificats/Anne", "Convention", "Facture", "Relevé"]
     text = parse_pdf(archive.read("Relevé des présences.pdf")).words
@@ -85,6 +87,25 @@ def test_employer_outside_an_order_is_told_once_and_finds_cancelled_invoices_apa
     assert {f"{CANCELLED_FOLDER}{old}.pdf", f"{CANCELLED_FOLDER}{credit_note}.pdf", f"{new}.pdf"} <= names
 
 
+def test_statement_stays_as_it_was_given_until_a_presence_is_corrected(session):
+    hospital, _ = create_employer()
+    [seat] = register_employees(hospital, session)
+    close(session)
+    [invoice] = issue_to_all(session, "invoice")
+
+    def download():
+        archive = PayerProof.for_invoice(invoice).build_zip([session])
+        return zipfile.ZipFile(io.BytesIO(archive)).read("Relevé des présences.pdf")
+
+    given = download()
+    Person.objects.update(last_name="Autre")
+    advance_clock(session.ends_at + timedelta(days=40))
+    assert download() == given
+    seat.certificates.update(revoked_at=session.ends_at)
+    assert "remplace la version 1" in parse_pdf(download()).words
+    assert session.issued_documents.first().read() == given
+
+
 def test_person_who_still_waits_gets_no_quote_once_the_session_has_started(session):
     register_employees(create_employer()[0], session)
     session.registrations.update(state="waiting", seat=None)
@@ -97,7 +118,7 @@ def test_person_who_still_waits_gets_no_quote_once_the_session_has_started(sessi
 def test_closing_leaves_the_certificates_and_their_emails_to_the_worker(session):
     register(session=session, person=create_professional())
     close(session)
-    assert not Certificate.objects.get().file
+    assert not Certificate.objects.get().issued_documents.exists()
     assert DBTaskResult.objects.filter(task_path__endswith="send_thanks_later").count() == 1
 
 
@@ -123,12 +144,12 @@ def test_representative_downloads_a_session_or_a_year_and_the_invoice_its_seats(
     register_employees(hospital, session)
     close(session)
     [invoice] = issue_to_all(session, "invoice")
-    assert len(open_zip(client.get(InvoiceLink(invoice).path, {"justificatifs": ""})).namelist()) == 3
+    assert len(open_zip(client.post(f"{InvoiceLink(invoice).path}?justificatifs")).namelist()) == 3
     url = reverse("espace_payer_proof")
     year = session.slots.first().day.year
     client.force_login(director.user)
     assert f"{url}?annee={year}" in client.get(reverse("espace_billing_documents")).text
-    assert len(open_zip(client.get(url, {"annee": year})).namelist()) == 3
-    assert client.get(url, {"annee": year - 1}).status_code == 404
+    assert len(open_zip(client.post(f"{url}?annee={year}")).namelist()) == 3
+    assert client.post(f"{url}?annee={year - 1}").status_code == 404
     client.force_login(create_professional(2).user)
-    assert client.get(url, {"session": session.pk}).status_code == 404
+    assert client.post(f"{url}?session={session.pk}").status_code == 404

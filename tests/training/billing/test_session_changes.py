@@ -8,18 +8,18 @@ from django.utils import timezone
 
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
+from cms.documents.services import store_missing_documents
 from cms.mail.models import Message
 from cms.site.pages.models import NetworkSettings
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import get_emails_to
 from tests.training.billing.helpers import create_employer, register_employees
 from tests.training.registration.helpers import FEE, OFFICE, create_confirmed_order, create_professional
-from training.billing.documents import get_billing_pdf
+from training.billing.document_kinds import get_billing_pdf
 from training.billing.models import BillingDocument
 from training.billing.services.issuing import accept_document, issue
 from training.billing.services.payers import get_session_payers
 from training.billing.services.sending import send_again
-from training.billing.tasks import store_missing_files
 from training.catalogue.models import CourseSession
 from training.catalogue.services import cancel_session, update_session_dates
 from training.registration.services.changes import notify_all_session_changes
@@ -106,7 +106,7 @@ def test_document_stays_as_it_left(session, send):
     register_employees(create_employer()[0], session)
     issue_to_all(send=send)
     if not send:
-        store_missing_files()
+        store_missing_documents()
     before = get_billing_pdf(BillingDocument.objects.get())
     NetworkSettings.objects.update(name="Autre réseau")
     accept_document(document=BillingDocument.objects.get(), by="Claude Petit")

@@ -17,6 +17,7 @@ from association.people.services.public_profiles import confirm_identity
 from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from cms.documents.archives import MANIFEST_FILE_NAME
+from cms.documents.services import store_missing_documents
 from tests import factories
 from tests.clock import advance_clock
 from tests.cms.documents.pdf_parser import parse_pdf
@@ -27,7 +28,7 @@ from tests.training.registration.helpers import create_professional, register_pe
 from training.catalogue.models import CourseSession, TrainingProvider
 from training.catalogue.services import cancel_session as cancel_session
 from training.quality.session_folder import build_session_zip
-from training.registration.certificate_files import certificate_pdf
+from training.registration.document_kinds import certificate_pdf
 from training.registration.espace_menu import new_certificate_panels
 from training.registration.models import AttendanceMark, Certificate, SlotSignature
 from training.registration.services import attendance
@@ -37,7 +38,6 @@ from training.registration.services.attendance_sheet_link import (
 )
 from training.registration.services.links import make_badge_code
 from training.registration.services.session_documents import add_session_document
-from training.registration.tasks import store_certificates
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
@@ -185,21 +185,21 @@ def test_certificate_carries_signatory_stamp_and_employer(client, create_staff_u
     client.logout()
     client.force_login(factories.UserFactory(is_superuser=True))  # The first sign-in has expired by now.
     client.post(url, data | {"signatory": "Paul Blanc, président"})
-    Certificate.objects.update(file="")  # That of an earlier version may not be stored.
+    Certificate.objects.get().issued_documents.all().delete()  # That of an earlier version may not be stored.
     assert "duplicata" in parse_pdf(certificate_pdf(Certificate.objects.get())).words
 
 
-def test_certificate_is_stored_once_it_has_a_signatory_and_then_stays_as_it_is(session):
+def test_certificate_is_issued_again_once_it_has_a_signatory_and_then_stays_as_it_is(session):
     advance_clock(session.ends_at + timedelta(hours=1))
     complete_session(session, True, False)
-    store_certificates()
-    assert not Certificate.objects.get().file
+    unsigned = certificate_pdf(Certificate.objects.get())
+    store_missing_documents()
     TrainingProvider.objects.update(signatory="Léa Roux, présidente")
-    store_certificates()
+    store_missing_documents()
     TrainingProvider.objects.update(signatory="Paul Blanc, président")
-    assert "Léa Roux" in parse_pdf(certificate_pdf(Certificate.objects.get())).words
-    Certificate.objects.update(revoked_at=factories.now())
-    assert "Retiré le" in parse_pdf(certificate_pdf(Certificate.objects.get())).words
+    signed = certificate_pdf(Certificate.objects.get())
+    assert "Léa Roux" in parse_pdf(signed).words
+    assert {row.read() for row in Certificate.objects.get().issued_documents.all()} == {unsigned, signed}
 
 
 def test_certificate_is_stored_even_if_its_holder_was_erased_in_the_meantime(session):
@@ -207,8 +207,8 @@ def test_certificate_is_stored_even_if_its_holder_was_erased_in_the_meantime(ses
     advance_clock(session.ends_at + timedelta(hours=1))
     complete_session(session, True, False)
     session.registrations.update(person=None)
-    store_certificates()
-    assert Certificate.objects.get().file
+    store_missing_documents()
+    assert Certificate.objects.get().issued_documents.exists()
 
 
 def test_a_certificate_verifies_and_a_forged_code_does_not(client, session):

@@ -14,7 +14,7 @@ from tests.training import factories as training_factories
 from tests.training.registration.helpers import create_professional, register_people
 from training.catalogue.models import CourseTrainer
 from training.catalogue.services import update_session_dates
-from training.registration.certificate_files import certificate_pdf
+from training.registration.document_kinds import certificate_pdf
 from training.registration.documents import attendance_pdf
 from training.registration.models import Certificate
 from training.registration.services import attendance, changes, notifications

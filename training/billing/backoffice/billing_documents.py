@@ -25,7 +25,7 @@ from cms.core.dated import today
 from cms.core.french import euros
 from training.billing.backoffice.payer_proof import OrganisationProofView
 from training.billing.backoffice.session_sales import SessionSalesView
-from training.billing.documents import get_billing_pdf
+from training.billing.document_kinds import get_billing_pdf
 from training.billing.models import BillingDocument
 from training.billing.services import issuing, sending
 from training.catalogue.models import CourseSession

@@ -14,11 +14,13 @@ from association.finance.models import Invoice, InvoiceLine, Payment
 from association.finance.rules import InvoiceState
 from cms.backoffice.bars import BarPart, BarsSection, SummaryBar
 from cms.backoffice.display import Tone, link, link_to_record
+from cms.backoffice.issued_documents import build_issued_section
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.views.inspection import DeferredSections, FieldsSection, Notice, TableSection
 from cms.core.french import ZERO_EUROS, elide, euros, format_count
 from cms.core.modules import is_available
 from training.billing.backoffice.prerequisites import list_invoicing_prerequisites
+from training.billing.document_kinds import STATEMENT
 from training.billing.models import Fee, InvoicedSeat
 from training.billing.services.card_credits import get_checkouts
 from training.billing.services.corrections import get_misdated_invoices
@@ -157,10 +159,14 @@ class SalesPart(DetailPart):
         ]
         sales = self.amounts["paid"] + self.amounts["invoiced"] + self.amounts["to_invoice"]
         bar = SummaryBar(f"Places vendues : {euros(sales)}", parts)
-        tables = DeferredSections(
-            BILLING_TAB, lambda: [self._build_payers_table(), self._build_invoices_table()]
-        )
+        tables = DeferredSections(BILLING_TAB, self._build_tables)
         return [BarsSection("Paiements", [bar]), tables]
+
+    def _build_tables(self) -> list[TableSection | None]:
+        statements = build_issued_section(
+            self.record, self.user, STATEMENT, heading="Relevés remis aux payeurs", tab=BILLING_TAB
+        )
+        return [self._build_payers_table(), self._build_invoices_table(), statements]
 
     def _build_payers_table(self) -> TableSection:
         rows = [[str(payer), len(payer.fees), euros(payer.total)] for payer in self.payers]

@@ -12,7 +12,7 @@ from django.views.generic import View
 from association.membership.backoffice.activities import ATTENDANCE_TAB
 from association.organisations.backoffice import sections
 from association.organisations.models import Organisation
-from cms.backoffice.display import link
+from cms.backoffice.issued_documents import download_button
 from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import TableSection
 from cms.core.french import french_date
@@ -34,7 +34,7 @@ class OrganisationProofView(PermissionCheckedMixin, View):
     model = BillingDocument
     permission_required = "manage"
 
-    def get(self, request, pk):
+    def post(self, request, pk):
         proof = get_proof(get_object_or_404(Organisation, pk=pk))
         return get_proof_response(request, proof=proof, key=f"user:{request.user.pk}")
 
@@ -45,9 +45,9 @@ def build_proof_section(organisation: Organisation, user: User) -> TableSection 
     rows = []
     for year, sessions in get_proof(organisation).get_sessions_by_year().items():
         seat_count = sum(session.seat_count for session in sessions)
-        rows.append([link(f"Toute l’année {year} (ZIP)", f"{url}?annee={year}"), "", seat_count])
+        rows.append([download_button(f"Toute l’année {year} (ZIP)", f"{url}?annee={year}"), "", seat_count])
         for session in sessions:
-            download = link(f"{session.course} (ZIP)", f"{url}?session={session.pk}")
+            download = download_button(f"{session.course} (ZIP)", f"{url}?session={session.pk}")
             rows.append([download, french_date(session.starts_at), session.seat_count])
     if not rows:
         return None

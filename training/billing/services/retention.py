@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from functools import partial
-from itertools import chain
 
 from django.db import transaction
 from django.db.models import QuerySet
@@ -16,7 +15,7 @@ from training.billing.models import BillingDocument, BillingDocumentLine
 def purge_billing_documents(documents: QuerySet[BillingDocument]) -> int:
     """Delete documents with their lines, PDFs and signed copies, and return the number of documents."""
     document_ids = list(documents.values_list("pk", flat=True))
-    for name in filter(None, chain.from_iterable(documents.values_list("file", "signed"))):
+    for name in documents.exclude(signed="").values_list("signed", flat=True):
         transaction.on_commit(partial(private_storage().delete, name))
     BillingDocumentLine.objects.filter(document__in=document_ids).delete()
     BillingDocument.objects.filter(pk__in=document_ids).delete()

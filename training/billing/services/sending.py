@@ -9,10 +9,10 @@ from django.db import transaction
 from association.people.recipients import Recipient, get_billing_recipient
 from cms.core.errors import BusinessRuleError
 from cms.core.french import euros
-from cms.documents.stored_pdfs import store_pdf
+from cms.documents.services import store_document
 from cms.mail.services import AttachmentFile, queue_email
 from training.billing.content import get_session_details
-from training.billing.documents import render_billing_pdf
+from training.billing.document_kinds import QUOTE_OR_AGREEMENT
 from training.billing.models import Fee
 from training.billing.services.payers import Payer, get_session_payers
 from training.registration.services.seats import lock_session
@@ -34,6 +34,7 @@ def send_document(*, document: BillingDocument) -> Message | None:
     recipient = recipient_for(document)
     if recipient is None:
         return None
+    stored = store_document(kind=QUOTE_OR_AGREEMENT, record=document)
     return queue_email(
         kind="billing.paper",
         to=recipient.address,
@@ -47,11 +48,7 @@ def send_document(*, document: BillingDocument) -> Message | None:
         },
         recipient=recipient.record,
         related_record=document,
-        attachments=[
-            AttachmentFile(
-                f"{document.number}.pdf", "application/pdf", store_pdf(document, render_billing_pdf)
-            )
-        ],
+        attachments=[AttachmentFile(f"{document.number}.pdf", "application/pdf", stored.read())],
         reply_to=document.session.course.contact_email,
     )
 

@@ -7,6 +7,7 @@ from datetime import date, datetime
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
+from django.contrib.contenttypes.fields import GenericRelation
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
@@ -84,6 +85,7 @@ class CourseSession(Venue, QuickClusterableModel):
     #: The permanent identifier of the session in iCalendar files.
     uid = models.UUIDField(default=uuid.uuid4, unique=True, editable=False)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
+    issued_documents = GenericRelation("documents.IssuedDocument")
 
     objects = CourseSessionQuerySet.as_manager()
 

@@ -144,7 +144,7 @@ class CharterInspectView(RecordInspectView):
 
 
 def pdf_link(charter: FundingCharter) -> str:
-    if not charter.document:
+    if not charter.document_checksum:
         return ""
     url = reverse("fundingcharter:pdf", args=[charter.pk])
     return format_html('<a href="{}">Télécharger le PDF</a>', url)

@@ -28,7 +28,7 @@ class CharterPdfView(PermissionCheckedMixin, View):
     permission_required = "view"
 
     def get(self, request, pk):
-        charter = get_object_or_404(FundingCharter.objects.exclude(document=""), pk=pk)
+        charter = get_object_or_404(FundingCharter.objects.exclude(document_checksum=""), pk=pk)
         return document_response(
             charter.document, f"charte-{charter.year}-{charter.course_id}-v{charter.version}"
         )

@@ -3,16 +3,17 @@
 from datetime import date
 from typing import Any, cast
 
+from django.contrib.contenttypes.fields import GenericRelation
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import F, Max, Q
+from django.db.models.fields.files import FieldFile
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 
 from cms.core.account_field import account_field
-from cms.storage.private_storage import private_storage
 from training.catalogue.models import Course
 from training.charter.models.texts import CharterText
 from training.charter.querysets import FundingCharterQuerySet
@@ -96,10 +97,8 @@ class FundingCharter(models.Model):
 
     content = models.JSONField("contenu signé", null=True, blank=True, editable=False)
     checksum = models.CharField("empreinte", max_length=64, blank=True, editable=False)
-    document = models.FileField(
-        "dossier signé", upload_to="charter/signed/", storage=private_storage, blank=True, editable=False
-    )
     document_checksum = models.CharField("empreinte du PDF", max_length=64, blank=True, editable=False)
+    issued_documents = GenericRelation("documents.IssuedDocument")
 
     published_at = models.DateTimeField("en ligne le", null=True, blank=True, editable=False)
     closed_at = models.DateTimeField("clôturé le", null=True, blank=True, editable=False)
@@ -147,7 +146,7 @@ class FundingCharter(models.Model):
                 )
                 & ~Q(checksum="")
                 & ~Q(signatory="")
-                & ~Q(document=""),
+                & ~Q(document_checksum=""),
                 name="charter_sealed_when_signed",
             ),
             models.CheckConstraint(
@@ -191,6 +190,11 @@ class FundingCharter(models.Model):
     def signed_content(self) -> dict:
         """`content`, typed as never None. A database constraint guarantees this for a signed charter."""
         return cast(dict, self.content)
+
+    @property
+    def document(self) -> FieldFile:
+        """The PDF of a signed charter."""
+        return self.issued_documents.get().file
 
     @property
     def matches_signature(self) -> bool:

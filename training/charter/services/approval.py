@@ -9,7 +9,6 @@ from datetime import date, timedelta
 from typing import cast
 
 from dateutil.relativedelta import relativedelta
-from django.core.files.base import ContentFile
 from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -21,10 +20,12 @@ from association.people.rules.names import is_lookalike_name
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
+from cms.documents.services import add_version
 from cms.links.tokens import PersonalLink
 from cms.mail.services import AttachmentFile, queue_email
 from training.catalogue.models import Course
 from training.catalogue.section_pages import publish_sections
+from training.charter.document_kinds import SIGNED_CHARTER
 from training.charter.documents import charter_pdf
 from training.charter.models import CharterText, FundingCharter, IndependenceThresholds
 from training.charter.rules import completeness
@@ -292,7 +293,7 @@ def seal(
     signatory, capacity, _ = content["signature"]
     content_checksum = compute_checksum(content)
     pdf = charter_pdf(content, content_checksum)
-    charter.document.save(f"charte-{charter.pk}.pdf", ContentFile(pdf), save=False)
+    add_version(kind=SIGNED_CHARTER, record=charter, content=pdf)
     return apply_charter_action(
         charter,
         action,

@@ -3,6 +3,7 @@
 import hashlib
 from dataclasses import dataclass
 
+from cms.documents.models import IssuedDocument
 from training.charter.models import FundingCharter
 from training.charter.rules.lifecycle import CharterState
 
@@ -31,6 +32,6 @@ def _find_problem(charter: FundingCharter) -> str:
     try:
         with charter.document.open("rb") as document:
             digest = hashlib.file_digest(document, "sha256").hexdigest()
-    except FileNotFoundError:
+    except FileNotFoundError, IssuedDocument.DoesNotExist:
         return "son PDF a disparu"
     return "" if digest == charter.document_checksum else "son PDF a changé depuis la signature"

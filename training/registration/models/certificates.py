@@ -2,10 +2,10 @@
 
 from decimal import Decimal
 
+from django.contrib.contenttypes.fields import GenericRelation
 from django.db import models
 from django.db.models import Q
 
-from cms.storage.private_storage import private_storage
 from training.registration.models.registrations import Registration
 from training.registration.rules.certificate_codes import format_certificate_code
 
@@ -19,12 +19,10 @@ class Certificate(models.Model):
     code = models.CharField("code", max_length=12, unique=True)
     content = models.JSONField("contenu")
     checksum = models.CharField("empreinte SHA-256", max_length=64)
-    file = models.FileField(
-        "fichier", upload_to="certificates/", storage=private_storage, blank=True, editable=False
-    )
     issued_at = models.DateTimeField("délivré le", auto_now_add=True)
     revoked_at = models.DateTimeField("retiré le", null=True)
     revocation_reason = models.CharField("motif du retrait", max_length=200, blank=True)
+    issued_documents = GenericRelation("documents.IssuedDocument")
 
     class Meta:
         verbose_name = "certificat"

@@ -13,7 +13,8 @@ from cms.backoffice.private_files import generated_file_response
 from cms.core.cleaners import normalize_text
 from cms.core.unlisted_pages import forbid_caching_and_indexing
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
-from training.registration.certificate_files import certificate_pdf, get_certificate_file_name
+from training.registration.certificate_files import get_certificate_file_name
+from training.registration.document_kinds import certificate_pdf
 from training.registration.rules.certificate_codes import format_certificate_code, normalize_code
 from training.registration.services import certificates
 

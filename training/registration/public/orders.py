@@ -17,7 +17,7 @@ from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.french import elide, euros
 from cms.core.modules import is_available
 from cms.links.views import PersonalLinkMixin
-from training.billing.documents import get_billing_pdf
+from training.billing.document_kinds import get_billing_pdf
 from training.billing.models import Fee
 from training.billing.payer_proof import PayerProof
 from training.billing.proof_download import get_proof_response
@@ -60,15 +60,15 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         return [f"training/registration/{'order' if self.order.confirmed_at else 'confirm_order'}.html"]
 
     def get(self, request, token):
-        if "justificatifs" in request.GET:
-            return get_proof_response(
-                request, proof=PayerProof.for_order(self.order), key=f"order:{self.order.pk}"
-            )
         if "document" in request.GET:
             return self.download(request.GET["document"])
         return self.render_form(self.get_form())
 
     def post(self, request, token):
+        if "justificatifs" in request.GET:
+            return get_proof_response(
+                request, proof=PayerProof.for_order(self.order), key=f"order:{self.order.pk}"
+            )
         form = self.get_form()
         act = self.amend if self.order.confirmed_at else self.confirm
         try:

@@ -13,17 +13,17 @@ from django.utils import timezone
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.documents.stored_pdfs import store_pdf
+from cms.documents.services import add_version, store_document
 from cms.mail.services import AttachmentFile
 from cms.ops.jobs.recovery import resumable
 from training.catalogue.models import Course, CourseSession, SessionSlot
 from training.catalogue.timetable import count_hours, get_attended_timetable
 from training.charter.rules.checksum import compute_checksum
 from training.registration.certificate_files import (
-    certificate_pdf,
     get_certificate_file_name,
     render_certificate,
 )
+from training.registration.document_kinds import certificate_pdf, get_certificate_kind
 from training.registration.models import Certificate, Registration, SignUpRequest
 from training.registration.rules import certificate_codes
 from training.registration.services.notifications import send_registration_email
@@ -123,7 +123,7 @@ def reissue_certificate(*, registration: Registration, user: User | None = None)
 def record_verified_names() -> None:
     """Take the warning off the certificates whose self-declared name staff have since verified.
 
-    Their PDF is then stored anew, once. A certificate that no longer matches its checksum is left as it is.
+    Their PDF gets a new version. A certificate that no longer matches its checksum is left as it is.
     """
     declared = Certificate.objects.filter(content__declared=True, revoked_at=None)
     for code in declared.exclude(registration__person__to_confirm="identity").values_list("code", flat=True):
@@ -131,8 +131,13 @@ def record_verified_names() -> None:
         if certificate and not certificate.has_self_declared_name:
             certificate.content["declared"] = False
             certificate.checksum = compute_checksum(certificate.content)
-            certificate.file = ""
-            certificate.save(update_fields=["content", "checksum", "file"])
+            certificate.save(update_fields=["content", "checksum"])
+            add_version(
+                kind=get_certificate_kind(certificate),
+                record=certificate,
+                content=render_certificate(certificate),
+                reason="Nom vérifié",
+            )
 
 
 def _revoke(certificate: Certificate, reason: str, user: User | None) -> None:
@@ -146,6 +151,9 @@ def _issue(registration: Registration, slots: list[SessionSlot], user: User | No
     content = build_certificate_content(registration, slots)
     if user and not content["signatory"]:
         content["issued_by"] = str(user)
+    if former := registration.certificates.first():
+        code = certificate_codes.format_certificate_code(former.code)
+        content["replacement"] = f"Ce document remplace celui qui porte le code {code}."
     certificate = Certificate.objects.create(
         registration=registration,
         code=certificate_codes.generate_code(),
@@ -178,8 +186,7 @@ def send_certificate_email(
         return
     attachments = []
     if certificate := get_valid_certificate(registration):
-        if registration.session.course.provider.signatory:  # One that nobody signs is not stored yet.
-            store_pdf(certificate, render_certificate)
+        store_document(kind=get_certificate_kind(certificate), record=certificate)
         name = get_certificate_file_name(certificate)
         attachments.append(AttachmentFile(name, "application/pdf", certificate_pdf(certificate)))
     send_registration_email(

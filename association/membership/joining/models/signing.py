@@ -1,5 +1,6 @@
 """Models for online signing: campaigns for a new version of a text, links, and proofs of signature."""
 
+from django.contrib.contenttypes.fields import GenericRelation
 from django.db import models
 from django.db.models import Q
 from django.urls import reverse
@@ -121,6 +122,7 @@ class OnlineSignature(models.Model):
     statement = models.TextField("engagement accepté")
     signed_at = models.DateTimeField("à")
     user = account_field("compte connecté", editable=True)
+    issued_documents = GenericRelation("documents.IssuedDocument")
 
     objects = OnlineSignatureQuerySet.as_manager()
 

@@ -12,6 +12,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from association.membership.document_kinds import SIGNATURE_PROOF
 from association.membership.models import (
     FoundingText,
     Membership,
@@ -27,6 +28,7 @@ from association.people.models import Person, PersonEmail, User
 from association.people.organisation_links import send_copies
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.documents.services import store_document
 from cms.links.tokens import PersonalLink
 from cms.mail.services import queue_email
 
@@ -323,7 +325,7 @@ def sign_online(
             user=user,
         )
         signature = membership.signatures.get(text=text)
-        OnlineSignature.objects.create(
+        online = OnlineSignature.objects.create(
             signature=signature,
             link=link,
             email=link.email,
@@ -331,5 +333,6 @@ def sign_online(
             signed_at=now,
             user=user,
         )
+        store_document(kind=SIGNATURE_PROOF, record=online)
         signatures.append(signature)
     return signatures

@@ -2,12 +2,11 @@
 // See get_amounts_data() in association/finance/documents.py.
 #import "/cms/documents/letterhead.typ": data, soft
 
-// `activity_number` is the wording of the documents that version 1.0 issued.
 #let seller = [
   *#data.seller.name* \
   #for part in data.seller.address.filter(part => part.trim() != "") [#part.trim() \ ]
   #data.seller.legal
-  #for (key, label) in (siret: [SIRET], vat_number: [TVA n°], activity_number: [Déclaration d’activité n°]) {
+  #for (key, label) in (siret: [SIRET], vat_number: [TVA n°]) {
     if data.seller.at(key, default: "") != "" [\ #label~#data.seller.at(key)]
   }
   #if data.seller.at("declaration", default: "") != "" [\ #data.seller.declaration]

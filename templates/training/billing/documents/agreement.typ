@@ -5,13 +5,11 @@
 
 #show: letter.with(title: data.title, reference: day(data.issued_on))
 
-// The agreements of version 1.0 have no `conditions`, and must say what they said.
-#let conditions = data.at("conditions", default: none)
 #let client = if data.alone [le stagiaire] else [le client]
 
 #text(fill: soft)[#if data.alone [Code du travail, articles L6353-3 à L6353-7] else [Code du travail, articles L6353-1 et D6353-1]]
 
-#if data.at("replaces", default: ()).len() > 0 [*Ce document annule et remplace~: #data.replaces.join(", ").*]
+#if data.replaces.len() > 0 [*Ce document annule et remplace~: #data.replaces.join(", ").*]
 
 #grid(
   columns: (1fr, 1fr),
@@ -33,18 +31,7 @@ il est convenu ce qui suit.
 == 1. La formation
 L’organisme dispense l’action de formation «~*#data.course.title*~», dont le programme est joint, #data.session.when (#lower(data.session.modality)). Elle dure #data.course.hours.replace(".", ",")~heures.
 
-#if conditions != none [
-  #if conditions.capacity > 0 [
-    Effectif~: #conditions.capacity~stagiaire#if conditions.capacity > 1 [s] au plus.
-  ] else [
-    Effectif~: #conditions.registered~stagiaire#if conditions.registered > 1 [s] à ce jour, sans limite de places.
-  ]
-  #if conditions.remote_percent > 0 [
-    Les enseignements à distance, en visioconférence, représentent #conditions.remote_percent~% de la durée.
-  ]
-
-  Méthodes et moyens pédagogiques et techniques~: #conditions.methods.trim(".", at: end).
-]
+#for clause in data.course_clauses { par(clause) }
 
 == 2. Participants et prix
 #amounts[Participant]
@@ -56,9 +43,7 @@ L’organisme dispense l’action de formation «~*#data.course.title*~», dont 
 ] else [
   Une facture est émise à l’issue de la formation.
 ] Seules les formations suivies sont facturées.
-#if conditions != none [
-  La facture se règle sous #conditions.payment_days~jours, par l’un des moyens qu’elle indique. En cas de cessation anticipée de la formation ou d’abandon, le prix est dû au prorata des heures suivies#if conditions.has_options [, et les options en entier].
-]
+#data.payment_clauses.join(" ")
 
 == 3. Le suivi
 La présence est relevée à chaque créneau. #if data.course.evaluation != "" [Les acquis sont évalués~: #data.course.evaluation.] Un certificat de réalisation est remis à la fin.
@@ -81,7 +66,7 @@ La présence est relevée à chaque créneau. #if data.course.evaluation != "" [
   column-gutter: 10mm,
   row-gutter: 3mm,
   [*Pour l’organisme* \ #data.seller.signatory],
-  [*Pour #client* \ #if data.agreed != "" [#data.agreed] else [Nom, qualité, signature~:]],
+  [*Pour #client* \ Nom, qualité, signature~:],
   ..(rect(width: 100%, height: 100%, stroke: 0.5pt + soft),) * 2,
 ))
 

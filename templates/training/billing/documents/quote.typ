@@ -8,7 +8,7 @@
 #v(8pt)
 #if data.order_number != "" [Votre référence~: *#data.order_number*]
 
-#if data.at("replaces", default: ()).len() > 0 [*Ce document annule et remplace~: #data.replaces.join(", ").*]
+#if data.replaces.len() > 0 [*Ce document annule et remplace~: #data.replaces.join(", ").*]
 
 == #data.course.title
 #for line in data.description [#par(line)]
@@ -16,14 +16,12 @@
 #amounts[Participant]
 
 Ce devis est valable jusqu’au *#day(data.due_on)*.
-#if data.at("is_flat", default: false) [
+#if data.is_flat [
   Le prix d’une place est dû en entier, même en cas d’absence, sauf annulation dans le délai indiqué à l’inscription.
 ] else [Seules les heures suivies sont facturées.]
 
 #v(8pt)
-#if data.agreed != "" [#data.agreed] else {
-  block(breakable: false)[
-    Bon pour accord, date, nom et signature~:
-    #rect(width: 50%, height: 30mm, stroke: 0.5pt + soft)
-  ]
-}
+#block(breakable: false)[
+  Bon pour accord, date, nom et signature~:
+  #rect(width: 50%, height: 30mm, stroke: 0.5pt + soft)
+]

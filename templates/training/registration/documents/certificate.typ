@@ -26,10 +26,6 @@
 #set align(center)
 #set text(size: 12pt)
 
-#if data.revoked != "" [
-  #block(width: 100%, inset: 8pt, stroke: 1pt + rgb("#8F2F1E"), text(fill: rgb("#8F2F1E"), weight: "bold", data.revoked))
-]
-
 #let provider = [*#data.provider*#if data.is_training and data.activity_number != "" [ (déclaration d’activité n°~#data.activity_number)]]
 
 #if data.signatory == "" [

@@ -201,7 +201,6 @@ def test_rejected_invoice_is_known_to_be_corrected_only_by_a_change_of_reference
 
 def test_corrected_reference_reaches_the_credit_notes_to_deposit_and_keeps_the_former_files():
     invoice = create_invoice(siret=SIRET, service_code="DAF")
-    invoice.files.create(file="invoices/ancien.pdf", replaced_on=ago(5))
     waiting = create_credit_note(invoice)
     deposited = create_credit_note(invoice, deposited_on=today())
     with record_effects() as effects:
@@ -209,7 +208,7 @@ def test_corrected_reference_reaches_the_credit_notes_to_deposit_and_keeps_the_f
             chorus_pro.correct_references(invoice=invoice, order_number="EJ-42")
     assert read("order_number", invoice, waiting, deposited) == ["EJ-42", "EJ-42", ""]
     assert (read("siret", invoice), read("service_code", invoice)) == ([SIRET], ["DAF"])
-    assert [file.replaced_on for file in invoice.files.all()] == [ago(5), today(), None]
+    assert [file.reason for file in invoice.issued_documents.all()] == ["", "Références corrigées"]
     assert (effects.actions, effects.emails) == (["finance.chorus_pro"] * 2, [])
 
 

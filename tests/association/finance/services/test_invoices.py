@@ -85,7 +85,7 @@ def test_file_is_stored_at_once_only_if_staff_issue_it_and_the_worker_will_not(
     send, in_background, by_staff, file_count
 ):
     invoice = issue(send=send, in_background=in_background, user=UserFactory() if by_staff else None)
-    assert invoice.files.count() == file_count
+    assert invoice.issued_documents.count() == file_count
 
 
 def test_replacement_names_the_invoices_of_its_customer_and_takes_no_earlier_replacement_over():
@@ -97,7 +97,7 @@ def test_replacement_names_the_invoices_of_its_customer_and_takes_no_earlier_rep
     assert set(new.replaced_invoices.all()) == {own, foreign}
     assert f"la facture {own.number}" in new.notes
     assert foreign.number not in new.notes
-    assert not new.files.exists()
+    assert not new.issued_documents.exists()
 
 
 def test_only_dues_take_the_order_number_of_an_organisation():

@@ -62,7 +62,7 @@ def test_worker_sends_once_and_stores_the_file_even_without_an_address():
     with record_effects() as effects:
         for invoice in (addressed, addressed, postal):
             store_and_send_invoice.call(invoice.pk)
-    assert (effects.emails, postal.files.count()) == ([("finance.invoice", ADDRESS)], 1)
+    assert (effects.emails, postal.issued_documents.count()) == ([("finance.invoice", ADDRESS)], 1)
 
 
 def test_grouped_email_attaches_no_imported_call_and_is_answered_to_an_address_that_all_share():

@@ -97,6 +97,17 @@ def payers(bounds):
     return Case(expired, kept, anonymised=dict.fromkeys(payer, ""))
 
 
+@case("billing.statements", years=5)
+def statements(bounds):
+    expired, kept = (
+        create_row("catalogue.CourseSession", ends_at=ends_at).issued_documents.create(
+            kind="billing.statement", version=1, issued_on=ends_at.date()
+        )
+        for ends_at in (bounds.expired_at, bounds.kept_at)
+    )
+    return Case([expired], [kept, expired.record])
+
+
 @case("registration.certificates", years=5)
 def certificates(bounds):
     expired, kept = (

@@ -109,12 +109,12 @@ def test_only_a_later_public_adoption_by_the_assembly_or_the_board_may_approve(e
     assert list(editions.get_eligible_resolutions(edition)) == [resolution]
 
 
-def test_approval_is_printed_in_a_new_pdf_that_replaces_the_first(edition, resolution):
+def test_approval_is_printed_in_a_new_pdf_and_the_first_is_kept(edition, resolution):
     with record_effects() as effects:
         editions.approve_edition(edition=edition, resolution=resolution)
     approved = Edition.objects.get(resolution=resolution)
     assert normalise_spaces(approved.approval) in read_pdf(approved).words
-    assert not edition.file.storage.exists(edition.file.name)
+    assert [row.reason for row in approved.issued_documents.all()] == ["", "Vote d’approbation"]
     assert editions.get_integrity_error(approved) == ""
     assert (effects.actions, effects.emails) == (["observatory.approve"], [])
 
@@ -128,11 +128,8 @@ def test_approval_leaves_the_pdf_of_an_edition_that_is(edition, resolution, reas
     else:
         Edition.objects.update(resolution=resolution)
     editions.approve_edition(edition=edition, resolution=resolution)
-    assert read_fields(edition, "resolution", "file", "sha256") == (
-        resolution.pk,
-        edition.file.name,
-        edition.sha256,
-    )
+    assert read_fields(edition, "resolution", "sha256") == (resolution.pk, edition.sha256)
+    assert edition.issued_documents.count() == 1
 
 
 def test_dashboard_is_not_put_to_a_vote(edition):

@@ -10,7 +10,7 @@ from tests.training.billing.helpers import configure_invoicing
 from tests.training.factories import AGREEMENT_DETAILS, create_session
 from tests.training.registration.helpers import run_notifications_inline
 from tests.training.rows import update
-from training.registration.services import certificates
+from training.registration import certificate_files
 
 
 @shared_fixture
@@ -47,5 +47,4 @@ def staff():
 
 @pytest.fixture(autouse=True)
 def _certificates_are_not_drawn(monkeypatch):
-    for name in ("certificate_pdf", "render_certificate"):
-        monkeypatch.setattr(certificates, name, lambda certificate: b"%PDF")
+    monkeypatch.setattr(certificate_files.pdf, "compile", lambda *args, **options: b"%PDF")

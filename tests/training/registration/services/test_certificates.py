@@ -9,7 +9,6 @@ from tests.effects import record_effects
 from tests.training.factories import create_bare_session, create_two_day_session
 from tests.training.rows import create_nurse, create_order, create_seat, mark, refused, reload, sent, update
 from training.catalogue.models import TrainingProvider
-from training.registration.models import Certificate
 from training.registration.services import certificates
 from training.registration.services.certificates import sync_certificate
 
@@ -97,9 +96,8 @@ def test_warning_leaves_a_valid_certificate_once_that_name_is_verified(lesson):
     update(revoked, revoked_at=timezone.now())
     update(forged, checksum="0")
     plain = certify(lesson, "F")
-    Certificate.objects.update(file="stored.pdf")
     certificates.record_verified_names()
-    assert [row for row in [*rows, plain] if not reload(row).file] == [verified]
+    assert [row for row in [*rows, plain] if row.issued_documents.filter(reason="Nom vérifié")] == [verified]
     assert certificates.find_certificate(verified.code).content["declared"] is False
 
 

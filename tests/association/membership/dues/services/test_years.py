@@ -4,11 +4,12 @@ import pytest
 from django_tasks_db.models import DBTaskResult
 
 from association.custom_fields.models import CustomField
-from association.finance.models import FinanceSettings, InvoiceFile
+from association.finance.models import FinanceSettings
 from association.membership.dues.services import years
 from association.membership.models import Due, DuesRate
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.documents.models import IssuedDocument
 from cms.site.pages.models import NetworkSettings
 from tests import factories
 from tests.association.finance.factories import set_finance_settings
@@ -118,7 +119,7 @@ def test_large_call_leaves_its_files_and_emails_to_the_worker(members, monkeypat
         create_due(member)
     with record_effects() as effects:
         assert years.call_all(year=YEAR) == years.CallResult(called_count=2, email_count=1, errors="")
-    assert (effects.emails, InvoiceFile.objects.count()) == (emails, len(emails))
+    assert (effects.emails, IssuedDocument.objects.count()) == (emails, len(emails))
     assert DBTaskResult.objects.filter(task_path__endswith="send_invoice").count() == (0 if emails else 2)
 
 
