@@ -84,10 +84,11 @@ def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> byt
 def _get_prepayments(invoice: Invoice) -> list[Allocation]:
     """Return the shares of the payments that came before the invoice, or in the same operation.
 
-    These are a card payment for which it was issued, what the invoices that it replaces had received, and
-    what a participant paid at the door.
+    These are a credit that it deducts, a card payment for which it was issued, what the invoices that it
+    replaces had received, and what a participant paid at the door.
     """
     is_prepaid = Q(payment__checkout__isnull=False) & ~Q(payment__checkout__target_model="finance.invoice")
+    is_prepaid |= Q(is_deducted=True)
     is_recorded = Q(payment__recorded_on__lte=invoice.issued_on)
     if invoice.source == Source.TRAINING and invoice.replaced_invoices.exists():
         is_prepaid |= is_recorded
@@ -98,6 +99,11 @@ def _get_prepayments(invoice: Invoice) -> list[Allocation]:
 
 def _describe_prepayment(share: Allocation) -> dict:
     payment = share.payment
+    if share.is_deducted:
+        return {
+            "text": f"{euros(share.amount)} déduits du trop-perçu sur votre paiement reçu",
+            "on": payment.received_on,
+        }
     means = MEANS_PHRASES.get(payment.means, "")
     return {"text": f"{euros(share.amount)} payés{means}", "on": payment.received_on}
 

@@ -5,6 +5,7 @@ from django.urls import path
 from django.views.generic import TemplateView, View
 
 from association.finance.card import helloasso
+from association.finance.credits import sum_credit
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice, Payment
 from association.finance.receipt_download import get_receipt_response
@@ -29,6 +30,7 @@ class InvoiceListView(PersonalAreaMixin, TemplateView):
                 unpaid.append((invoice, euros(invoice.outstanding), card_url))
         return super().get_context_data(**kwargs) | {
             "unpaid": unpaid,
+            "credit": sum_credit(payments),
             "others": [(invoice, euros(invoice.total)) for invoice in invoices if not invoice.outstanding],
             "payments": [(payment, euros(payment.amount), euros(payment.credit)) for payment in payments],
             "how_to_pay": FinanceSettings.current().payment_instructions,

@@ -124,6 +124,12 @@ class Invoice(CustomerRecord):
     replaced_by = models.ForeignKey(
         "self", models.SET_NULL, null=True, related_name="replaced_invoices", verbose_name="remplacée par"
     )
+    #: The latest invoice that took over its balance for another customer. See `transfer_balance()`.
+    transferred_to = models.ForeignKey(
+        "self", models.SET_NULL, null=True, related_name="earlier_invoices", verbose_name="solde repris par"
+    )
+    #: The year of the dues or of the training. Income of a later year than the invoice's is deferred.
+    income_year = models.PositiveSmallIntegerField("exercice du produit", null=True)
     reason = models.CharField("motif", max_length=300, blank=True)
     reminded_on = models.DateField("dernière relance", null=True)
     deposited_on = models.DateField("déposée sur Chorus Pro le", null=True)
@@ -410,6 +416,8 @@ class Allocation(models.Model):
     payment = models.ForeignKey(Payment, models.CASCADE, related_name="allocations", verbose_name="paiement")
     invoice = models.ForeignKey(Invoice, models.PROTECT, related_name="allocations", verbose_name="facture")
     amount = euro_field("montant")
+    #: It is a credit that was applied when the invoice was issued, so the invoice prints it.
+    is_deducted = models.BooleanField("déduite à l’émission", default=False)
 
     class Meta:
         verbose_name = "affectation"

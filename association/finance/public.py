@@ -19,6 +19,7 @@ from django.views.generic import TemplateView
 from association.finance.card import helloasso
 from association.finance.card.models import MAX_CHECKOUT_DURATION, Checkout
 from association.finance.card.services import read_checkouts, read_soon, start_checkout
+from association.finance.customer_accounts import get_credit_to_offer
 from association.finance.links import InvoiceLink, InvoiceReturnLink
 from association.finance.models import FinanceSettings, Invoice, Payment
 from association.finance.querysets import PaymentQuerySet
@@ -155,7 +156,11 @@ class InvoicePage(InvoiceReturnPage):
         latest = self.target.get_latest_version()
         replacement = None if latest == self.target else InvoiceLink(latest)
         return super().get(
-            request, payments=self.get_payments(), replacement=replacement, has_proof=has_proof
+            request,
+            payments=self.get_payments(),
+            replacement=replacement,
+            has_proof=has_proof,
+            credit=get_credit_to_offer(self.target),
         )
 
     def post(self, request: HttpRequest, token: str) -> HttpResponse:

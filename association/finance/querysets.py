@@ -16,7 +16,6 @@ from association.finance.rules import InvoiceState, Series, Source
 from association.organisations.models import Organisation
 from association.organisations.rules.sectors import PUBLIC_SIREN_PREFIXES
 from cms.core.dated import today
-from cms.core.french import round_to_cents
 from cms.core.querysets import BaseQuerySet
 
 if TYPE_CHECKING:
@@ -39,15 +38,16 @@ def round_sum(expression: Any) -> Round:
 
 
 def sum_related(
-    model: type[models.Model], relation: str, column: str, path: str = "", **filters: object
+    model: type[models.Model], relation: str, column: str, path: str = "", via: str = "", **filters: object
 ) -> Round:
     """Return an expression that sums a column over the rows of a reverse relation, or gives 0.
 
     Args:
         path: The lookup that leads from the annotated rows to `model`, such as "invoice__".
+        via: Sum instead for the records that point at each one by this lookup, such as "__transferred_to".
     """
     related: Any = model._meta.get_field(relation)
-    key = related.field.name
+    key = related.field.name + via
     rows = related.related_model.objects.filter(**{key: OuterRef(f"{path}pk")}, **filters).order_by()
     sums = rows.values(key).annotate(sum=Sum(column)).values("sum")
     return round_sum(Coalesce(Subquery(sums, output_field=MONEY_FIELD), ZERO))
@@ -80,16 +80,29 @@ def build_deadline(path: str = "") -> Case:
     )
 
 
-def build_balance(model: type[models.Model], on: date | None, path: str = "") -> dict[str, Any]:
+def build_balance(
+    model: type[models.Model], on: date | None, path: str = "", with_earlier: bool = False
+) -> dict[str, Any]:
     """Return the annotations of `InvoiceQuerySet.with_balance()`. Each may refer to those before it.
 
     Args:
         model: The model of invoices.
         path: The lookup that leads from the annotated rows to their invoice, such as "invoice__".
+        with_earlier: Add to the sums of each invoice those of the invoices whose balance it took over.
     """
+
+    def add_up(relation: str, column: str, **filters: Any) -> Round:
+        own = sum_related(model, relation, column, path, **filters)
+        if not with_earlier:
+            return own
+        return round_sum(own + sum_related(model, relation, column, path, "__transferred_to", **filters))
+
     until = on or date.max
+    total: Any = F(f"{path}total")
+    if with_earlier:
+        total += sum_related(model, "earlier_invoices", "total", path)
     is_invoice = Q((f"{path}corrected_invoice", None))
-    balance = F(f"{path}total") - F("paid_sum") - F("credited_sum") - F("written_off_sum")
+    balance = total - F("paid_sum") - F("credited_sum") - F("written_off_sum")
     deadline = build_deadline(path)
     unpaid_state = Case(
         When(LessThan(deadline, on or today()), then=Value(InvoiceState.LATE.value)),
@@ -97,13 +110,11 @@ def build_balance(model: type[models.Model], on: date | None, path: str = "") ->
         default=Value(InvoiceState.TO_PAY.value),
     )
     return {
-        "paid_sum": sum_related(
-            model, "allocations", "amount", path, payment__cancelled_on=None, payment__received_on__lte=until
+        "paid_sum": add_up(
+            "allocations", "amount", payment__cancelled_on=None, payment__received_on__lte=until
         ),
-        "credited_sum": sum_related(model, "credit_notes", "total", path),
-        "written_off_sum": sum_related(
-            model, "write_offs", "amount", path, reversed_on=None, written_off_on__lte=until
-        ),
+        "credited_sum": add_up("credit_notes", "total"),
+        "written_off_sum": add_up("write_offs", "amount", reversed_on=None, written_off_on__lte=until),
         "outstanding_sum": Case(When(is_invoice, then=round_sum(balance)), default=ZERO),
         "deadline": Coalesce(deadline, Case(When(outstanding_sum__lte=0, then=F(f"{path}due_on")))),
         "state": Case(
@@ -174,11 +185,6 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
         sums = unpaid.values("organisation").annotate(sum=Sum("outstanding_sum")).values("sum")
         return round_sum(Coalesce(Subquery(sums, output_field=MONEY_FIELD), ZERO))
 
-    def get_amount_owed(self, organisation: Organisation) -> Decimal:
-        """Return today's « Reste dû » of one organisation, in euros. See `build_amount_owed()`."""
-        amounts = Organisation.objects.values_list(self.build_amount_owed(OuterRef("pk")), flat=True)
-        return round_to_cents(amounts.get(pk=organisation.pk))
-
     def late(self, on: date | None = None) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return the invoices whose `state` is LATE. Filtering on it would repeat seven subqueries."""
         past_deadline = self.filter(LessThan(build_deadline(), on or today()))
@@ -248,6 +254,10 @@ class PaymentQuerySet(CustomerRecordQuerySet):
     def banked(self) -> Self:
         """Leave out cash and what went through HelloAsso, which statements only show in bulk."""
         return self.exclude(means__in=(self.model.Means.HELLOASSO, self.model.Means.CASH))
+
+    def owed_back(self) -> Self:
+        """Return the refunds that were made out of a payment cancelled since."""
+        return self.filter(cancelled_on=None, refunded_payment__cancelled_on__isnull=False)
 
     def with_credit(self) -> Self:
         """Annotate `credit_sum`, the part of each payment that is neither allocated nor refunded."""

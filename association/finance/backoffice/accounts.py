@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from association.finance.models import CustomerRecord, Invoice, Payment, WriteOff
+from association.finance.customer_accounts import Account
+from association.finance.models import CustomerRecord, WriteOff
 from association.finance.services.invoices import Customer
 from association.organisations.backoffice import sections as organisation_sections
 from association.people.backoffice import sections as person_sections
@@ -25,11 +26,12 @@ def build_account_section(
     customer: CustomerRecord | Customer, user: User, tab: str = "Factures"
 ) -> TableSection | None:
     """Build a customer's statement, latest first, with the balance after each row. Return None if empty."""
-    invoices = Invoice.objects.for_staff(user).for_customer(customer)
+    account = Account.for_finance_staff(user).for_customer(customer)
+    invoices = account.invoices
     entries = [(row.issued_on, row, row.subject, row.sign(row.total)) for row in invoices.reverse()]
-    if not entries:
+    payments = account.payments.reverse()
+    if not entries and not payments:
         return None
-    payments = Payment.objects.for_staff(user).for_customer(customer).reverse()
     entries += [(row.received_on, row, row.get_means_display(), -row.signed_amount) for row in payments]
     entries += [
         (row.cancelled_on, row, f"Annulation : {row.cancellation_reason}", row.signed_amount)
@@ -48,14 +50,19 @@ def build_account_section(
     for day, record, label, amount in sorted(entries, key=lambda entry: entry[0]):
         balance += amount
         rows.append([f"{day:%d/%m/%Y}", link_to_record(record), label, euros(amount), euros(balance)])
-    if balance > 0:
-        state = f"{euros(balance)} à recevoir"
-    elif balance < 0:
-        state = f"{euros(-balance)} de trop-perçu"
-    else:
-        state = "soldé"
     headings = ["Date", "Document", "Objet", "Montant", "Solde"]
-    return TableSection(f"Compte client : {state}", headings, rows[::-1], tab=tab)
+    return TableSection(f"Compte client : {describe_account(account)}", headings, rows[::-1], tab=tab)
+
+
+def describe_account(account: Account) -> str:
+    """Return what a customer owes and the credit that it holds, which never cancel each other out."""
+    amounts = {
+        "à recevoir": account.owed,
+        "de remboursement à récupérer": account.owed_back,
+        "de trop-perçu": account.credit,
+    }
+    parts = [f"{euros(amount)} {label}" for label, amount in amounts.items() if amount]
+    return ", ".join(parts) or "soldé"
 
 
 class AccountView(RecordInspectView):

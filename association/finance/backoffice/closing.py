@@ -127,11 +127,13 @@ class ClosingView(YearMixin, ReportView):
     def get_sums(self) -> dict[str, str]:
         """Return the amounts that the screen explains, or "" for those that are nil."""
         lines = JournalLine.objects.filter(entry__booked_on__lte=self.last_day)
-        later_dues = Invoice.objects.filter(source=Source.DUES, subject__gt=f"Cotisation {self.year}")
+        in_advance = Invoice.objects.filter(income_year__gt=self.year)
         selections = {
             "deferred": lines.filter(role="deferred_income"),
-            # Version 1.0 booked as income the dues that it called in advance.
-            "undeferred": lines.filter(role=Source.DUES, entry__reference__in=later_dues.values("number")),
+            # The entries of imported history and of earlier versions may have booked it as income.
+            "undeferred": lines.filter(
+                role__in=Source.values, entry__reference__in=in_advance.values("number")
+            ),
             "imported": lines.exclude(role="customer").filter(entry__journal=Journal.HISTORY),
         }
         sums = {}

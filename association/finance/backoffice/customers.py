@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.utils import get_valid_next_url_from_request
 
+from association.finance.customer_accounts import Account
 from association.finance.services import chorus_pro
 from association.finance.services.invoices import check_seller
 from association.finance.services.sending import check_payment_instructions
@@ -17,6 +18,7 @@ from association.organisations.models import Organisation
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.transitions import ActionView
 from cms.core.errors import get_refusal
+from cms.core.french import euros
 
 
 def link_to_billing_details(
@@ -40,6 +42,14 @@ def get_billing_warnings(organisation: Organisation, dues_year: int | None = Non
     if not missing:
         return []
     return [f"À compléter pour Chorus Pro, où les clients publics exigent le dépôt : {missing}."]
+
+
+def describe_credit(account: Account) -> list[str]:
+    """Return the sentence that the preview of an invoice shows if its customer has a credit."""
+    if not account.credit:
+        return []
+    sentence = f"Ce client a un trop-perçu de {euros(account.credit)}, à affecter ou à rembourser."
+    return [link_if_allowed(reverse("payment:index", query={"credit": "yes"}), sentence)]
 
 
 def get_seller_warnings() -> list[str]:

@@ -11,7 +11,12 @@ from wagtail.admin import messages
 
 from association.finance.backoffice.actions import amount_field
 from association.finance.backoffice.chorus_pro import SiretField
-from association.finance.backoffice.customers import get_billing_warnings, get_seller_warnings
+from association.finance.backoffice.customers import (
+    describe_credit,
+    get_billing_warnings,
+    get_seller_warnings,
+)
+from association.finance.customer_accounts import Account
 from association.finance.documents import get_amounts_data
 from association.finance.models import MAX_AMOUNT, FinanceSettings, InvoiceLine
 from association.finance.recipients import describe_invoice_recipients
@@ -175,6 +180,7 @@ class FreeInvoiceView(ActionView):
             "La facture sera numérotée. Ensuite, seul un avoir pourra la corriger.",
             f"Elle sera envoyée à {recipients}." if recipients else NO_ADDRESS,
         ]
+        consequences += describe_credit(Account.for_finance_staff(self.request.user).for_customer(customer))
         if customer.organisation:
             consequences += get_billing_warnings(customer.organisation)
         if form.cleaned_data["siret"].startswith(PUBLIC_SIREN_PREFIXES):

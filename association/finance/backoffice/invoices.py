@@ -25,6 +25,7 @@ from association.finance.backoffice.chorus_pro import (
 from association.finance.backoffice.customers import BillingDetailsView, SectorsView, link_to_billing_details
 from association.finance.backoffice.free_invoice import FreeInvoiceView
 from association.finance.card.models import Checkout
+from association.finance.credits import sum_credit
 from association.finance.document_kinds import INVOICE
 from association.finance.documents import render_invoice
 from association.finance.factur_x import Variant
@@ -145,7 +146,7 @@ class InvoiceInspectView(RecordInspectView):
         if self.object.outstanding:
             notices += self.get_dispute_notices()
             notices += get_undelivered_notices(self.object)
-        if credit := sum(payment.credit for payment in self.overpayments):
+        if credit := sum_credit(self.overpayments):
             notices.append(
                 Notice(f"Ce client a un trop-perçu de {euros(credit)}, à affecter ou à rembourser.")
             )
@@ -175,6 +176,7 @@ class InvoiceInspectView(RecordInspectView):
             "rejection_reason",
             "corrected_invoice",
             "replaced_by",
+            "transferred_to",
             "reason",
             "issued_by",
         ]

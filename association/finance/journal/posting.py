@@ -105,7 +105,7 @@ def reverse_documents(
         reverse_entry(entry=entry, on=on, history_journal=history_journal, cash_role=cash_role)
 
 
-def post_invoice(invoice: Invoice, income_year: int | None = None) -> None:
+def post_invoice(invoice: Invoice) -> None:
     """Post an invoice or a credit note. Its income goes to the account `<source>_account` of the settings.
 
     Income of a later year waits on the account of deferred income, which a second entry empties on the first
@@ -113,6 +113,7 @@ def post_invoice(invoice: Invoice, income_year: int | None = None) -> None:
     """
     if not invoice.total:
         return
+    income_year = invoice.income_year
     if invoice.corrected_invoice:
         deferred = JournalLine.objects.filter(entry__reference=invoice.corrected_invoice.number)
         transfer = deferred.filter(role="deferred_income", amount__gt=0).first()

@@ -11,8 +11,9 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 
+from association.finance.customer_accounts import Account
 from association.finance.journal import posting
-from association.finance.models import Allocation, FinanceSettings, Invoice, InvoiceLine, WriteOff
+from association.finance.models import Allocation, FinanceSettings, Invoice, InvoiceLine, Payment, WriteOff
 from association.finance.querysets import build_balance
 from association.finance.rules import Series, Source, VatRegime, compute_vat, spread
 from association.finance.seller import describe_invoice_seller, get_network, get_seller
@@ -64,6 +65,7 @@ COPIED_FIELDS = (
     "notes",
     "reply_to",
     "vat_regime",
+    "income_year",
 )
 
 
@@ -87,6 +89,8 @@ def issue_invoice(
     user: User | None = None,
 ) -> Invoice:
     """Issue a numbered invoice, and e-mail it if an address is known.
+
+    What the customer has overpaid in dues is first deducted from a call for dues.
 
     Args:
         subject: What is invoiced, such as « Cotisation 2026 » or the title of a course.
@@ -118,6 +122,7 @@ def issue_invoice(
         issued_on=on,
         due_on=due_on,
         vat_regime=vat_regime,
+        income_year=income_year,
         seller=describe_invoice_seller(settings),
     )
     if own := [old for old in replaces if invoice.has_same_customer(old)]:
@@ -125,7 +130,7 @@ def issue_invoice(
         noun = "la facture" if len(own) == 1 else "les factures"
         invoice.notes = f"{notes}\nAnnule et remplace {noun} {names}.".strip()
     series = Series.IMPORTED if imported else Series.INVOICE
-    return _save_numbered(invoice, lines, series, send, user, income_year, in_background, replaces)
+    return _save_numbered(invoice, lines, series, send, user, in_background, replaces)
 
 
 def check_seller() -> None:
@@ -151,16 +156,18 @@ def _save_numbered(
     series: Series,
     send: bool,
     user: User | None,
-    income_year: int | None = None,
     in_background: bool = False,
     replaces: Sequence[Invoice] = (),
 ) -> Invoice:
+    is_new_call = invoice.source == Source.DUES and series == Series.INVOICE
+    overpayments = _lock_overpaid_dues(invoice) if is_new_call else []
     posting.lock_journal()
     amounts = compute_vat([line.total for line in lines], invoice.vat_regime)
     invoice.net = amounts.net
     invoice.vat = amounts.vat
     invoice.total = amounts.total
     # An imported call may have no known date: it is numbered in the year of its dues.
+    income_year = invoice.income_year
     numbered_on = date(income_year, 1, 1) if income_year and series == Series.IMPORTED else invoice.issued_on
     invoice.number = take_number(series, numbered_on)
     invoice.issued_by = user
@@ -173,13 +180,13 @@ def _save_numbered(
         line.invoice = invoice
         line.net = net
     InvoiceLine.objects.bulk_create(lines)
-    posting.post_invoice(invoice, income_year)
+    posting.post_invoice(invoice)
     audit.record(invoice, "finance.issue", user=user, changes={"total": [None, invoice.total]})
-    # Nothing has settled it yet, and asking `with_balance()` would cost as much as issuing it.
-    invoice.paid_sum = ZERO_EUROS
+    # Nothing else has settled it yet, and asking `with_balance()` would cost as much as issuing it.
+    invoice.paid_sum = _deduct_credit(invoice, overpayments, user)
     invoice.credited_sum = ZERO_EUROS
     invoice.written_off_sum = ZERO_EUROS
-    invoice.outstanding_sum = ZERO_EUROS if invoice.is_credit_note else invoice.total
+    invoice.outstanding_sum = ZERO_EUROS if invoice.is_credit_note else invoice.total - invoice.paid_sum
     if invoice.is_imported:
         return invoice
     if send and in_background:
@@ -192,6 +199,27 @@ def _save_numbered(
     elif user and not message:
         store_invoice_pdf(invoice=invoice)
     return invoice
+
+
+def _lock_overpaid_dues(invoice: Invoice) -> list[Payment]:
+    """Lock and return the customer's payments of dues that have a credit, oldest first."""
+    overpayments = Account.of_dues().for_customer(invoice).payments.unallocated()
+    keys = list(overpayments.values_list("pk", flat=True))
+    if not keys:
+        return []
+    list(Payment.objects.filter(pk__in=keys).select_for_update(of=("self",)).order_by("pk").values_list("pk"))
+    return list(overpayments.filter(pk__in=keys).order_by("received_on", "pk"))
+
+
+def _deduct_credit(invoice: Invoice, payments: Sequence[Payment], user: User | None) -> Decimal:
+    """Settle a new invoice with the credit of some locked payments, and return the euros used."""
+    shares = spread(invoice.total, (payment.credit for payment in payments))
+    for payment, share in zip(payments, shares, strict=True):
+        if share:
+            invoice.allocations.create(payment=payment, amount=share, is_deducted=True)
+            posting.post_reallocation(payment, {invoice: share}, invoice.issued_on)
+            audit.record(invoice, "finance.allocate", user=user, changes={"amount": [None, share]})
+    return sum(shares, ZERO_EUROS)
 
 
 @transaction.atomic

@@ -93,8 +93,8 @@ def record_prepayment(
 
 def _recover_refunds(payment: Payment, user: User | None) -> None:
     """Move to a new payment the refunds that its customer owes back, if its credit covers them in full."""
-    refunds = Payment.objects.for_customer(payment).filter(cancelled_on=None)
-    for refund in refunds.filter(refunded_payment__cancelled_on__isnull=False):
+    refunds = Payment.objects.for_customer(payment)
+    for refund in refunds.owed_back():
         returned = refund.refunded_payment
         if returned and refund.amount <= _lock_payment(payment).credit:
             posting.post_refund_transfer(refund, returned, payment)

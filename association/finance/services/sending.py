@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import timedelta
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -12,6 +13,7 @@ from django.utils import timezone
 
 from association.finance.card import helloasso
 from association.finance.credits import get_payments_of_all_versions, sum_credit
+from association.finance.customer_accounts import get_credit_to_offer
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.recipients import get_copied_organisation, get_copy_role, get_invoice_recipient
@@ -105,10 +107,20 @@ def _get_email_context(invoices: Sequence[Invoice]) -> dict[str, object]:
         "outstanding": euros(sum((invoice.outstanding for invoice in invoices), ZERO_EUROS)),
         "left_after_credit": _get_balance_after_credit(invoices[0]),
         "owed_back": _get_amount_owed_back(invoices[0]),
+        "deducted": _sum_deductions(invoices[0]),
+        "credit": get_credit_to_offer(invoices[0]),
         "is_cancelled": invoices[0].is_cancelled,
         "how_to_pay": how_to_pay,
         "has_new_instructions": bool(how_to_pay) and printed != {how_to_pay},
     }
+
+
+def _sum_deductions(invoice: Invoice) -> Decimal:
+    """Return the euros of the customer's credit that an invoice took when it was issued."""
+    if not invoice.paid:
+        return ZERO_EUROS
+    shares = invoice.allocations.filter(is_deducted=True, payment__cancelled_on=None)
+    return sum((share.amount for share in shares), ZERO_EUROS)
 
 
 def _get_balance_after_credit(invoice: Invoice) -> str:

@@ -112,6 +112,15 @@ def dues_to_call_panel(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="membership.manage_due")
 @dashboard.until_changed
+def dues_to_transfer_panel() -> dashboard.DashboardPanel:
+    dues = Due.objects.to_transfer().select_related("membership__organisation")
+    return build_list_panel(
+        "Cotisations à facturer à l’organisation absorbante", dues, "due:index", unpaid="yes"
+    )
+
+
+@dashboard.register(permission="membership.manage_due")
+@dashboard.until_changed
 def members_missed_by_call_panel() -> dashboard.DashboardPanel:
     missed = get_members_missed_by_call()
     lines = [

@@ -9,8 +9,9 @@ from django.db.models import Exists, OuterRef, QuerySet
 from django.utils.text import capfirst
 
 from association.custom_fields.lists import CustomFiltersMixin
+from association.finance.customer_accounts import Account
 from association.membership.backoffice.activities import get_activities
-from association.membership.backoffice.member_list import Scope, get_visible_invoices
+from association.membership.backoffice.member_list import Scope
 from association.membership.models import College, Membership, MembershipRules
 from association.membership.representatives.models import Representative
 from association.membership.representatives.querysets import CONTACT_PROBLEMS
@@ -139,7 +140,7 @@ class MembershipFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
         return queryset
 
     def filter_unpaid(self, queryset, name, value):
-        unpaid = get_visible_invoices(self.request.user).unpaid(self.day).order_by()
+        unpaid = Account.for_membership_staff(self.request.user).invoices.unpaid(self.day).order_by()
         return queryset.filter(organisation__in=unpaid.values("organisation")) if value else queryset
 
     def filter_inactive(self, queryset, name, value):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Mapping
 from decimal import Decimal
-from functools import cache
+from functools import cache, partial
 from typing import TYPE_CHECKING
 
 from django.db.models import OuterRef, Prefetch, TextChoices
@@ -15,9 +15,8 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.correspondence.entry_points import ListWriteView
-from association.finance.models import BankLine, Invoice
-from association.finance.querysets import WHOLE_LEDGER_PERMISSION, InvoiceQuerySet
-from association.finance.rules import Source
+from association.finance.customer_accounts import Account
+from association.finance.models import BankLine
 from association.membership.backoffice.activities import get_activities
 from association.membership.backoffice.requirements import get_missing_requirements
 from association.membership.mail_audiences import MEMBERS
@@ -88,18 +87,20 @@ def count_people() -> dict[int, int]:
     return {pk: counts[key] for pk, key in Membership.objects.values_list("pk", "organisation")}
 
 
+def get_credits(user: User) -> dict[int, Decimal | None]:
+    """Return the credit that each member holds today, by membership."""
+    credits = Account.for_membership_staff(user).get_credits()
+    return {pk: credits.get(key) for pk, key in Membership.objects.values_list("pk", "organisation")}
+
+
 def get_computed_columns(user: User) -> list[tuple[str, Accessor]]:
     """Return the columns that count or date the rows of other tables, as they are today."""
     sources = [(activity.heading, activity.get_last_dates) for activity in get_activities(user)]
     if user.has_perm("people.view_person"):
         sources.insert(0, ("Personnes en poste", count_people))
+    if user.has_perm(VIEW_DUES_PERMISSION):
+        sources.append(("Trop-perçu", partial(get_credits, user)))
     return [(heading, make_lazy_accessor(get_values)) for heading, get_values in sources]
-
-
-def get_visible_invoices(user: User) -> InvoiceQuerySet:
-    """Return the invoices that count in « Reste dû »: only the dues, unless the user sees the ledger."""
-    invoices = Invoice.objects.all()
-    return invoices if user.has_perm(WHOLE_LEDGER_PERMISSION) else invoices.filter(source=Source.DUES)
 
 
 def get_unpaid_amount(membership: Membership) -> Decimal | None:
@@ -183,7 +184,8 @@ class MemberListView(RecordIndexView):
     def get_base_queryset(self):
         day = get_as_of_date(self.request)
         terms = Representative.objects.active(day).select_related("person").prefetch_related("person__emails")
-        owed = get_visible_invoices(self.request.user).build_amount_owed(OuterRef("organisation"), day)
+        invoices = Account.for_membership_staff(self.request.user).invoices
+        owed = invoices.build_amount_owed(OuterRef("organisation"), day)
         rows = super().get_base_queryset().filter(status_on__in=sorted(STATUSES_BY_SCOPE[self.scope]))
         rows = rows.annotate(amount_owed=owed)
         return rows.prefetch_related(Prefetch("organisation__representatives", terms, "current_terms"))

@@ -4,6 +4,8 @@ from django.db import transaction
 from django.forms import BooleanField
 from wagtail.admin import messages
 
+from association.finance.models import Invoice
+from association.finance.rules import Source
 from association.membership.backoffice import membership_forms as forms
 from association.membership.backoffice.requirements import get_missing_requirements
 from association.membership.backoffice.welcome import (
@@ -11,11 +13,11 @@ from association.membership.backoffice.welcome import (
     describe_dues_offer,
     get_welcome_url,
 )
-from association.membership.dues.services.leaving import get_unpaid_dues, settle_unpaid_dues
+from association.membership.dues.services import dues, leaving
 from association.membership.joining.services import admissions, signing
 from association.membership.joining.services.admissions import DuesCall
 from association.membership.leaving import services
-from association.membership.models import Membership, MembershipRules
+from association.membership.models import Due, Membership, MembershipRules
 from association.membership.rules import founding_texts
 from association.membership.rules.lifecycle import EventKind, Status
 from association.membership.services import life_events, memberships
@@ -25,6 +27,7 @@ from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.dated import ends_after_q, today
 from cms.core.errors import get_refusal
 from cms.core.french import format_count, format_list
+from cms.core.modules import is_available
 
 REPRESENTATION_ENDS_NOTICE = "Les mandats de ses représentants prennent fin, ainsi que les accès associés."
 NOTHING_SENT_YET_NOTICE = "Rien ne lui est envoyé sans votre accord, demandé à l’écran suivant."
@@ -361,9 +364,26 @@ class EndMembershipView(MembershipTransition):
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
-        if self.request.user.has_perm(MANAGE_DUES_PERMISSION) and (dues := get_unpaid_dues(self.object)):
-            form.fields["unpaid_dues"] = forms.UnpaidDuesField(dues)
+        if self.request.user.has_perm(MANAGE_DUES_PERMISSION):
+            unpaid = leaving.get_unpaid_dues(self.object)
+            unprepared = leaving.get_unprepared_dues(self.object)
+            if unpaid or unprepared:
+                form.fields["unpaid_dues"] = forms.UnpaidDuesField(unpaid, unprepared)
         return form
+
+    def get_consequences(self) -> list[str]:
+        sentences = super().get_consequences()
+        years = set(self.object.dues.values_list("year", flat=True))
+        if not years or not is_available(Due):
+            return sentences
+        sentences.append(
+            "La cotisation d’une année qui commence après son départ est annulée. Si elle est payée, elle "
+            "devient un trop-perçu."
+        )
+        year = today().year
+        if year not in years and (refusal := get_refusal(dues.build_member_due, self.object, year)):
+            sentences.append(f"{refusal} Pour lui demander la cotisation de {year}, complétez-le d’abord.")
+        return sentences
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {"merger_consequences": self.describe_merger()}
@@ -379,14 +399,20 @@ class EndMembershipView(MembershipTransition):
             sentences.append(
                 f"Ses sites sont rattachés immédiatement à l’organisation absorbante : {format_list(sites)}."
             )
+        if is_available(Due):
+            sentences.append("Les cotisations qui restent dues sont facturées à l’organisation absorbante.")
+            others = Invoice.objects.filter(organisation=organisation).exclude(source=Source.DUES)
+            if others.unpaid().exists():
+                sentences.append("Ses autres factures impayées restent à son nom.")
         return [*sentences, "L’adhésion et les représentants de l’organisation absorbante ne changent pas."]
 
     @transaction.atomic
     def perform(self, data):
         user = self.request.user
         # The dues come first, so that a credit note reaches the representative whose term is about to end.
-        if outcome := data.get("unpaid_dues"):
-            settle_unpaid_dues(
+        if is_available(Due):
+            outcome = data.get("unpaid_dues", leaving.UnpaidDuesOutcome.KEEP)
+            leaving.settle_unpaid_dues(
                 membership=self.object, outcome=outcome, on=data["on"], into=data.get("into"), user=user
             )
         cause = data["cause"]

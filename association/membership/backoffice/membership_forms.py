@@ -34,8 +34,12 @@ from cms.core.french import euros, format_list
 class UnpaidDuesField(forms.ChoiceField):
     """The choice of what becomes of a leaving member's unpaid dues, which its help text lists."""
 
-    def __init__(self, dues: Iterable[Due]) -> None:
-        balances = format_list(f"{euros(due.outstanding)} pour {due.year}" for due in dues)
+    def __init__(self, unpaid: Iterable[Due], unprepared: Iterable[Due]) -> None:
+        amounts = [(due, due.outstanding) for due in unpaid] + [(due, due.amount) for due in unprepared]
+        balances = format_list(
+            f"{euros(amount)} pour {due.year}{'' if due.invoice_id else ' (à appeler)'}"
+            for due, amount in sorted(amounts, key=lambda pair: pair[0].year)
+        )
         super().__init__(
             label="Cotisations impayées",
             help_text=f"Il reste à payer {balances}. Les avoirs et les factures sont envoyés par e-mail.",
@@ -137,8 +141,6 @@ class EndMembershipForm(OptionalReasonForm):
                 for name in names:
                     data.pop(name, None)
                     self.errors.pop(name, None)
-        if data.get("unpaid_dues") == UnpaidDuesOutcome.TRANSFER and data.get("cause") != EventKind.MERGER:
-            self.add_error("unpaid_dues", "Ce choix ne vaut que pour une fusion.")
         return data
 
 

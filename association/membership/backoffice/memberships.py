@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.db.models import Model
+from django.db.models import Model, Q
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import path, reverse
@@ -71,6 +71,7 @@ from cms.core.french import euros, format_count, format_list, french_date
 from cms.documents.services import read_document
 
 if TYPE_CHECKING:
+    from association.organisations.models import Organisation
     from association.people.models import User
 
 
@@ -255,24 +256,31 @@ def colleges_section(periods: list[CollegePeriod]) -> TableSection:
     return TableSection("Collèges", headings, rows, "Aucun.", tab=MEMBERSHIP_TAB)
 
 
-def describe_due_status(due: Due) -> str:
-    if due.transferred_to:
-        return link_to_record(due.transferred_to, f"Reprise par « {due.transferred_to} »")
+def describe_due_status(due: Due, organisation: Organisation) -> str:
+    if due.debtor != organisation:
+        return link_to_record(due.debtor, f"Reprise par « {due.debtor} »")
     return status_tag(format_state(due), get_due_tone(due))
 
 
-def dues_section(memberships: list[Membership]) -> TableSection:
+def describe_due_year(due: Due, organisation: Organisation) -> str:
+    is_own = due.membership.organisation == organisation
+    return str(due.year) if is_own else f"{due.year}, reprise de « {due.membership} »"
+
+
+def dues_section(organisation: Organisation) -> TableSection:
+    """Build the table of an organisation's own dues, and of those that it took over in a merger."""
+    dues = Due.objects.filter(
+        Q(membership__organisation=organisation) | Q(invoice__organisation=organisation)
+    )
     rows = [
         [
-            link_to_record(due, str(due.year)),
+            link_to_record(due, describe_due_year(due, organisation)),
             euros(due.net_amount),
             euros(due.paid),
-            "" if due.transferred_to else euros(due.outstanding),
-            describe_due_status(due),
+            euros(due.outstanding) if due.debtor == organisation else "",
+            describe_due_status(due, organisation),
         ]
-        for due in Due.objects.filter(membership__in=memberships)
-        .with_balance()
-        .select_related("membership", "invoice__organisation")
+        for due in dues.with_balance().select_related("membership__organisation", "invoice__organisation")
     ]
     headings = ["Année", "Montant", "Reçu", "Reste dû", "Statut"]
     return TableSection("Cotisations", headings, rows, "Aucune cotisation.", tab=ACCOUNT_TAB)

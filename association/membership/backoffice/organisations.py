@@ -15,9 +15,10 @@ from wagtail.permissions import policy_registry
 from association.correspondence.entry_points import ListWriteView, RecordWriteView
 from association.correspondence.letter_views import LETTER_VIEWS
 from association.finance.backoffice.accounts import ACCOUNT_TAB
+from association.finance.customer_accounts import Account
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
-from association.membership.backoffice.member_list import VIEW_DUES_PERMISSION, get_visible_invoices
+from association.membership.backoffice.member_list import VIEW_DUES_PERMISSION
 from association.membership.backoffice.membership_actions import AddMemberView
 from association.membership.backoffice.memberships import (
     MEMBERSHIP_TAB,
@@ -202,7 +203,7 @@ class MemberOrganisationInspectView(OrganisationInspectView):
             sections.append(DeferredSections(MEMBERSHIP_TAB, self.build_membership_tab))
             sections.append(DeferredSections(MEMBERSHIP_TAB, lambda: [self.build_certificates_section()]))
             if user.has_perm(VIEW_DUES_PERMISSION):
-                sections.append(DeferredSections(ACCOUNT_TAB, lambda: [dues_section(self.memberships)]))
+                sections.append(DeferredSections(ACCOUNT_TAB, lambda: [dues_section(organisation)]))
         sections += [*super().get_sections(), *notes]
         # Most tabs of another organisation would be empty, and only building them tells which.
         return sections if self.memberships else build_deferred(sections)
@@ -257,7 +258,7 @@ class MemberOrganisationInspectView(OrganisationInspectView):
             ("Collège", membership.college_name),
             ("Membre depuis", format_start_date(membership.active_from)),
             ("Jusqu’au", membership.last_day),
-            ("Reste dû", self.link_to_amount_owed()),
+            *self.get_account_rows(),
             ("Représentant", holder),
             ("E-mail du représentant", email),
             ("Téléphone du représentant", phone),
@@ -266,20 +267,21 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         ]
         return FieldsSection("Adhésion", [(label, display_value(value)) for label, value in rows if value])
 
-    def link_to_amount_owed(self) -> str:
-        """Return what the member owes, linked to its invoices, or "" if the user may not see it."""
+    def get_account_rows(self) -> list[tuple[str, str]]:
+        """Return what the member owes, linked to its invoices, and its credit, if the user may see them."""
         user = self.request.user
         sees_ledger = user.has_perm(WHOLE_LEDGER_PERMISSION)
         if not sees_ledger and not user.has_perm(VIEW_DUES_PERMISSION):
-            return ""
-        amount = get_visible_invoices(user).get_amount_owed(self.object)
-        if not amount:
-            return "Rien"
-        if sees_ledger:
-            url = reverse("invoice:account", args=[self.object.invoices.latest("pk").pk])
+            return []
+        account = Account.for_membership_staff(user).for_organisation(self.object)
+        if not account.owed:
+            owed = "Rien"
+        elif sees_ledger:
+            owed = link(euros(account.owed), reverse("invoice:account", args=[account.unpaid[0].pk]))
         else:
             url = reverse("due:index", query={"unpaid": "yes", "q": str(self.object)})
-        return link(euros(amount), url)
+            owed = link(euros(account.owed), url)
+        return [("Reste dû", owed), ("Trop-perçu", euros(account.credit) if account.credit else "")]
 
 
 class MemberHistoryView(RecordHistoryView):

@@ -6,9 +6,11 @@ from datetime import date, datetime
 from typing import TYPE_CHECKING, Self
 
 from django.db import models
-from django.db.models import Case, Count, F, Max, OuterRef, Q, Subquery, Value, When
+from django.db.models import Case, Count, Max, OuterRef, Q, Subquery, Value, When
+from django.db.models.functions import TruncDate
 
 from association.membership.confirmations.rules import ConfirmationProgress
+from association.membership.models.memberships import CollegePeriod
 from cms.core.dated import today
 from cms.core.querysets import BaseQuerySet
 
@@ -65,17 +67,17 @@ class ConfirmationQuerySet(BaseQuerySet):
             pk__in=self.model.objects.to_review().values("pk")
         )
 
-    def with_college(self, on: date | None = None) -> Self:
-        """Annotate `college_id` and `college_name`: the organisation's college on a date (default: today)."""
-        memberships = self.model._meta.get_field("organisation").related_model._meta.get_field("memberships")
-        latest_memberships = (
-            memberships.related_model.objects.with_college(on)
-            .filter(organisation=OuterRef("organisation"))
-            .order_by(F("active_from").desc(nulls_last=True), "-pk")
+    def with_college(self) -> Self:
+        """Annotate `college_id` and `college_name`: the organisation's college when the campaign opened."""
+        opened_on = OuterRef("campaign_opened_on")
+        periods = CollegePeriod.objects.filter(
+            Q(end_on=None) | Q(end_on__gt=opened_on), membership__organisation=OuterRef("organisation")
         )
-        return self.annotate(
-            college_id=Subquery(latest_memberships.values("college_id")[:1]),
-            college_name=Subquery(latest_memberships.values("college_name")[:1]),
+        # An organisation that joined during the campaign has its first college.
+        first_period = periods.order_by("start_on", "pk")
+        return self.annotate(campaign_opened_on=TruncDate("campaign__opened_at")).annotate(
+            college_id=Subquery(first_period.values("college")[:1]),
+            college_name=Subquery(first_period.values("college__name")[:1]),
         )
 
     def get_last_confirmed_at(self, organisation: Organisation) -> datetime | None:

@@ -149,6 +149,7 @@ class Due(models.Model):
     # Annotations of DueQuerySet.with_balance().
     paid_sum: Decimal
     credited_sum: Decimal
+    written_off_sum: Decimal
     outstanding_sum: Decimal
     called_on: date | None
     due_on: date | None
@@ -184,7 +185,7 @@ class Due(models.Model):
     @property
     def net_amount(self) -> Decimal:
         """The amount after all reductions. The due must be loaded through with_balance()."""
-        return self.amount - self.reduction - round_to_cents(self.credited_sum)
+        return self.paid + round_to_cents(self.written_off_sum) + self.outstanding
 
     @property
     def outstanding(self) -> Decimal:
@@ -204,6 +205,11 @@ class Due(models.Model):
         if self.invoice and self.invoice.organisation_id != self.membership.organisation_id:
             return self.invoice.organisation
         return None
+
+    @property
+    def debtor(self) -> Organisation:
+        """Who owes it: the customer of its invoice or, until it is called, the member."""
+        return self.transferred_to or self.membership.organisation
 
     def get_backoffice_url(self) -> str:
         return reverse("due:inspect", args=[self.pk])

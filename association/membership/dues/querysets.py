@@ -10,6 +10,7 @@ from django.db.models.functions import Coalesce
 from association.finance.models import Invoice
 from association.finance.querysets import Balance, build_balance, round_sum
 from association.membership.dues.rules import DueState
+from cms.core.dated import today
 from cms.core.querysets import BaseQuerySet
 
 if TYPE_CHECKING:
@@ -25,8 +26,11 @@ class DueBalance(Balance):
 
 class DueQuerySet(BaseQuerySet):
     def with_balance(self, on: date | None = None) -> DueQuerySet[WithAnnotations[Due, DueBalance]]:
-        """Annotate the sums and dates of each due's invoice, and its `state`, a DueState value."""
-        balance = build_balance(Invoice, on, "invoice__")
+        """Annotate the sums and dates of each due's invoice, and its `state`, a DueState value.
+
+        After a merger, the sums include those of the call whose balance that invoice took over.
+        """
+        balance = build_balance(Invoice, on, "invoice__", with_earlier=True)
         balance |= {
             "outstanding_sum": Coalesce(balance["outstanding_sum"], round_sum(F("amount") - F("reduction"))),
             "state": Case(
@@ -52,6 +56,12 @@ class DueQuerySet(BaseQuerySet):
             | Q(ends_after_new_year, membership__ended_on__year=F("year"))
         )
         return self.filter(is_owed, invoice=None, amount__gt=F("reduction"))
+
+    def to_transfer(self) -> DueQuerySet[WithAnnotations[Due, DueBalance]]:
+        """Return the unpaid dues that are still in the name of a member that was absorbed."""
+        absorbed = self.filter(membership__merged_into__isnull=False, membership__ended_on__lte=today())
+        own = absorbed.filter(Q(invoice=None) | Q(invoice__organisation=F("membership__organisation")))
+        return own.with_balance().filter(outstanding_sum__gt=Decimal(0))
 
     def owed(self, on: date | None = None) -> DueQuerySet[WithAnnotations[Due, DueBalance]]:
         """Return the dues that, on that date, were called and had a balance to pay, late or not."""

@@ -10,6 +10,7 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.utils.functional import cached_property
 
+from association.finance.customer_accounts import Account
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.rules import MAX_ORDER_NUMBER_LENGTH
@@ -100,11 +101,14 @@ class OverviewMixin(ViewBase):
 
     def get_account(self) -> dict[str, object]:
         """Return what is owed, and each invoice with the path of its own page."""
-        invoices = Invoice.objects.filter(organisation=self.organisation).with_balance()
-        unpaid = [invoice for invoice in invoices if invoice.outstanding]
-        others = [invoice for invoice in invoices if not invoice.outstanding][:MAX_SETTLED_INVOICES_SHOWN]
+        account = Account.of_ledger().for_organisation(self.organisation)
+        unpaid = account.unpaid
+        others = account.invoices.exclude(pk__in=[invoice.pk for invoice in unpaid])[
+            :MAX_SETTLED_INVOICES_SHOWN
+        ]
         return {
-            "owed": Invoice.objects.get_amount_owed(self.organisation),
+            "owed": account.owed,
+            "credit": account.credit,
             "unpaid": [(invoice, InvoiceLink(invoice).path) for invoice in unpaid],
             "corrected": get_corrected_since_rejection(unpaid),
             "others": [(invoice, InvoiceLink(invoice).path) for invoice in others],

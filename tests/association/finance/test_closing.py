@@ -99,6 +99,14 @@ def test_dues_called_in_advance_become_income_in_their_year():
     assert all("Cotisation 2025" in entry.label for entry in JournalEntry.objects.all())
 
 
+def test_closing_names_income_of_a_later_year_that_was_not_deferred():
+    for total, income_year in ((1, YEAR), (20, YEAR + 1)):
+        make_invoice(total, source="dues", on=LAST_DAY, income_year=income_year, imported=True)
+    make_invoice(300, on=LAST_DAY, income_year=YEAR + 1)
+    sums = ClosingView(year=YEAR).get_sums()
+    assert (sums["undeferred"], sums["deferred"]) == (euros(20), euros(300))
+
+
 def test_late_entry_goes_to_the_open_year_until_the_year_is_reopened():
     invoice = make_invoice(on=JUNE)
     closing.close_year(year=YEAR)

@@ -4,7 +4,9 @@ from decimal import Decimal
 from functools import partial
 
 import pytest
+from django.db.models import OuterRef
 
+from association.finance.customer_accounts import Account
 from association.finance.espace import InvoiceListView
 from association.finance.espace_menu import has_invoices, overdue_invoice_panels
 from association.finance.journal.models import JournalEntry, JournalExport
@@ -13,6 +15,7 @@ from association.finance.public import InvoicePage
 from association.finance.rules import Source
 from association.finance.services.invoices import issue_credit_note
 from association.finance.services.payments import cancel_payment
+from association.organisations.models import Organisation
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.association.finance.factories import make_invoice, pay
@@ -179,7 +182,9 @@ def test_organisation_owes_the_balances_of_its_own_invoices():
     create_payment(create_invoice(organisation=hospital), amount=30)
     create_invoice(5, organisation=hospital)
     create_invoice(organisation=create_site(hospital))
-    assert Invoice.objects.get_amount_owed(hospital) == 75
+    assert Account.of_ledger().for_organisation(hospital).owed == 75
+    amounts = Organisation.objects.values_list(Invoice.objects.build_amount_owed(OuterRef("pk")), flat=True)
+    assert amounts.get(pk=hospital.pk) == 75
 
 
 def test_invoice_or_its_replacement_is_disputed_while_a_contested_card_leaves_it_unpaid():

@@ -1,5 +1,6 @@
 """What the screens of dues say about the dues, members and settings that totals would hide."""
 
+import re
 from decimal import Decimal
 
 import pytest
@@ -7,12 +8,15 @@ from django.urls import reverse
 
 from association.finance.journal.closing import close_year
 from association.finance.models import FinanceSettings
+from association.membership.dues.backoffice.notices import describe_credit_use
 from association.membership.dues.services import dues
 from association.membership.models import Due
 from cms.core.dated import today
 from cms.site.pages.models import NetworkSettings
 from tests import factories
+from tests.association.finance.rows import create_payment
 from tests.association.membership.dues_factories import create_called_due, create_prepared_due, create_rate
+from tests.association.membership.rows import create_due, create_membership
 from tests.cms.backoffice.helpers import get_html
 
 pytestmark = pytest.mark.django_db
@@ -64,3 +68,12 @@ def test_siret_gives_the_siren_and_a_refusal_links_to_what_is_missing(admin_clie
     NetworkSettings.objects.update(address=address)
     seller = dues.call_due(due=due, send=False).invoice.seller
     assert seller["siren"] == "732829320" and "SIREN 732829320" in seller["legal"]
+
+
+def test_preview_says_which_credit_is_deducted_and_which_is_only_named(admin_user):
+    waiting = [create_due(create_membership()) for _ in range(3)]
+    for due, amount in zip(waiting, (30, 500), strict=False):
+        create_payment(organisation=due.debtor, amount=amount, source="dues")
+        create_payment(organisation=due.debtor, amount=7)
+    deducted, named = describe_credit_use(waiting, admin_user)
+    assert [re.findall(r"\((\d+),00", sentence) for sentence in (deducted, named)] == [["30", "100"], ["7"]]

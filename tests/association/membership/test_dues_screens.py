@@ -59,13 +59,14 @@ def test_first_call_takes_two_forms_on_a_site_without_settings(admin_client):
     assert set(refused.context["form"].errors) == {"siret", "iban"}
     assert not DuesRate.objects.exists()
     preview = admin_client.post(url, rates | seller, follow=True)
-    for expected in ("2 appels prêts, 2 501,00 €", "a@essai.invalid", "1 adhérent sans adresse"):
+    for expected in ("2 appels à envoyer, 2 501,00 €", "a@essai.invalid", "1 adhérent sans adresse"):
         assert expected in get_html(preview), expected
     assert not admin_client.get(url).context["form"].seller_fields
 
     url = reverse("due:call_all", args=[this_year])
     data = {"dues": preview.context["form"]["dues"].value(), "opening": "Merci de votre fidélité."}
-    assert "ne peut pas précéder" in admin_client.post(url, data | {"due_on": "2020-01-01"}).text
+    refused = get_html(admin_client.post(url, data | {"due_on": "2020-01-01", "dues": data["dues"][:1]}))
+    assert "ne peut pas précéder" in refused and "1 appel à envoyer, 1 250,50 €" in refused
     data["due_on"] = "2100-01-01"
     assert "2 cotisations appelées. Un e-mail" in get_html(admin_client.post(url, data, follow=True))
     text = Message.objects.get(address="a@essai.invalid").text

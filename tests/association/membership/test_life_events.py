@@ -8,7 +8,6 @@ from django.urls import reverse
 from association.finance.models import Invoice
 from association.membership.backoffice.membership_forms import DirectorForm
 from association.membership.dues.services.arrears import get_voting_right
-from association.membership.models import Due
 from association.membership.services import life_events
 from association.organisations.models import OrganisationContact
 from association.people.models import Person
@@ -204,21 +203,26 @@ def test_rejected_resignation_leaves_dues_unchanged(backoffice_client):
     assert dues_factories.reload_due(due).outstanding == 120
 
 
-def test_only_a_merger_can_transfer_unpaid_dues(backoffice_client):
-    due = create_due(create_membership(since=date(2024, 3, 15)), 120, 2025)
-    response = leave(backoffice_client, "resignation", due, unpaid_dues="transfer")
-    assert "que pour une fusion" in response.text
+def test_resignation_asks_about_dues_that_were_never_prepared(backoffice_client):
+    member = create_membership()
+    rate = dues_factories.create_rate(member.college_periods.get().college, year=factories.today().year)
+    page = get_html(backoffice_client.get(reverse("membership:end", args=[member.pk])))
+    assert f"pour {rate.year} (à appeler)" in page
 
 
 def test_merger_invoices_the_balance_to_the_absorbing_organisation(backoffice_client):
     due = dues_factories.create_called_due(year=2025, on=date(2025, 1, 6))
-    into = factories.OrganisationFactory()
+    into = create_membership().organisation
     pay(due.invoice, amount=20)
-    assert leave(backoffice_client, "merger", due, unpaid_dues="transfer", into=into.pk).status_code == 302
+    assert leave(backoffice_client, "merger", due, unpaid_dues="keep", into=into.pk).status_code == 302
     unpaid = Invoice.objects.unpaid().get()
     assert (unpaid.organisation, unpaid.outstanding) == (into, 100)
     assert str(due.membership) in unpaid.subject
     assert "Reprise par" in get_html(backoffice_client.get(due.membership.organisation.get_backoffice_url()))
-    assert Due.objects.owed().get().net_amount == 100
+    assert "2025, reprise de" in get_html(backoffice_client.get(into.get_backoffice_url()))
+    listed = backoffice_client.get(reverse("due:index"), {"q": str(into)})
+    assert "Débiteur" in listed.text and list(listed.context_data["object_list"]) == [due]
+    export = backoffice_client.get(reverse("due:index"), {"export": "csv"}).getvalue().decode()
+    assert f"{into};{into.reference}" in export
     assert get_voting_right(organisation=into, on=unpaid.due_on + timedelta(days=1)).overdue
     assert unpaid.number in get_html(backoffice_client.get(due.get_backoffice_url()))

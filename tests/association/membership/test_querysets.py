@@ -1,6 +1,9 @@
 """Tests of the selections of members, representatives, confirmations and signatures."""
 
+from datetime import timedelta
+
 import pytest
+from django.utils import timezone
 
 from association.membership.confirmations.rules import ConfirmationProgress
 from association.membership.models import (
@@ -75,8 +78,10 @@ def test_college_of_a_member_changes_on_the_day():
             organisation=create_representative(factories.create_person(), row.organisation)
         )
     for on, college in ((days_from_today(-1), former), (None, current)):
-        for model in (Membership, Confirmation):
-            colleges = dict(model.objects.with_college(on).values_list("organisation", "college_id"))
+        opened_at = timezone.now() - timedelta(days=1 if on else 0)
+        ConfirmationCampaign.objects.update(opened_at=opened_at)
+        for rows in (Membership.objects.with_college(on), Confirmation.objects.with_college()):
+            colleges = dict(rows.values_list("organisation", "college_id"))
             assert colleges == {moved.organisation_id: college.pk, without_college.organisation_id: None}
         counts = get_annotations(College.objects.with_member_count(on), "member_count")
         assert {row: count for row, count in counts.items() if count} == {college: 1}

@@ -205,6 +205,7 @@ def create_invoice(
         on=on,
         send=send,
         in_background=in_background or bool(replaces),
+        income_year=session.starts_on.year if session.starts_on else None,
         replaces=replaces,
         user=user,
     )

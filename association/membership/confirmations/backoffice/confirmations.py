@@ -169,7 +169,7 @@ class CampaignInspectView(RecordInspectView):
 
     def progress_section(self) -> TableSection:
         """Return the table of answer counts by college, in which each college links to its answers."""
-        answers = self.object.confirmations.with_progress().with_college(self.object.opened_on)
+        answers = self.object.confirmations.with_progress().with_college()
         counts: dict[int | None, Counter[str]] = {}
         colleges = {}
         for college, name, status in answers.order_by("pk").values_list(

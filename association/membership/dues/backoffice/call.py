@@ -143,6 +143,10 @@ class CallRow:
     asked_on: date | None
 
     @property
+    def cents(self) -> int:
+        return int((self.due.amount - self.due.reduction) * 100)
+
+    @property
     def is_held(self) -> bool:
         return self.due.awaits_order_number or self.asked_on is not None
 
@@ -217,22 +221,23 @@ class CallAllView(DuesYearView):
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
         ticked = {str(key) for key in context["form"]["dues"].value()}
+        chosen = [due for due in self.waiting if str(due.pk) in ticked]
         return context | {
             "rows": self.rows,
             "ready_rows": self.ready_rows,
             "held_rows": [row for row in self.rows if row.is_held],
-            "ticked": [due for due in self.waiting if str(due.pk) in ticked],
+            "ticked": chosen,
+            "ticked_total": sum((due.amount - due.reduction for due in chosen), ZERO_EUROS),
         }
 
     def get_consequences(self):
         skipped = notices.describe_skipped_members(dues.plan_dues_preparation(year=self.year))
         if not self.rows:
             return [f"Aucune cotisation de {self.year} n’est à appeler.", *skipped]
-        total = sum((row.due.amount - row.due.reduction for row in self.ready_rows), ZERO_EUROS)
         return [
-            f"{format_count(len(self.ready_rows), 'appel prêt')}, {euros(total)} en tout. Chaque adhérent "
-            "coché reçoit le sien par e-mail, en PDF. Les autres restent à appeler.",
+            "Chaque adhérent coché reçoit son appel par e-mail, en PDF. Les autres restent à appeler.",
             *skipped,
+            *notices.describe_credit_use(self.waiting, self.request.user),
             *notices.describe_advance_payers(self.waiting),
             *notices.describe_former_reductions(self.year),
             *self.get_delivery_warnings(),

@@ -1,6 +1,7 @@
 """Back-office list and detail pages for dues and rates. The call of a whole year is in call.py."""
 
 from collections import defaultdict
+from collections.abc import Iterable
 from decimal import Decimal
 
 import django_filters
@@ -9,7 +10,7 @@ from django.db.models.lookups import LessThan
 from django.http import QueryDict
 from django.urls import path, reverse
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column
+from wagtail.admin.ui.tables import Column, Table
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.finance.backoffice.actions import RecordPaymentView, RemindView
@@ -47,7 +48,7 @@ class DueInspectView(RecordInspectView):
     def get_notices(self):
         due = self.object
         undelivered = get_undelivered_notices(due.invoice) if due.state in DueState.unsettled() else []
-        return [*undelivered, *get_arrears_notices(due.membership.organisation)]
+        return [*undelivered, *get_arrears_notices(due.debtor)]
 
     def get_action_buttons(self):
         """Offer the usual actions of the invoice first: recording a payment and reminding."""
@@ -76,6 +77,7 @@ class DueInspectView(RecordInspectView):
         ]
         call_fields = [
             ("Document et paiements", lambda due: link_to_record(due.invoice) if due.invoice else None),
+            ("Appel d’avant la fusion", get_earlier_calls),
             ("Appelée le", "called_on"),
             ("Échéance", "deadline"),
             ("Dernière relance", lambda due: due.invoice.reminded_on if due.invoice else None),
@@ -107,6 +109,10 @@ def get_arrears_notices(organisation: Organisation) -> list[Notice]:
     if not voting_right.overdue:
         return []
     return [Notice(voting_right.explanation, "info" if voting_right.may_vote else "warning")]
+
+
+def get_earlier_calls(due: Due) -> list[Invoice]:
+    return list(Invoice.objects.filter(transferred_to__due=due)) if due.transferred_to else []
 
 
 def format_brackets(rate: DuesRate) -> str:
@@ -198,6 +204,13 @@ class DueIndexView(RecordIndexView):
             buttons.append(HeaderButton("Relancer les retards", url=url, icon_name="mail", priority=20))
         return [*buttons, *super().header_buttons]
 
+    def get_table(self, object_list: Iterable[Due]) -> Table:
+        """Name the debtors only on a page where one of them is not the member."""
+        table = super().get_table(object_list)
+        if "columns" not in self.request.GET and not any(due.transferred_to for due in object_list):
+            table.columns.pop("debtor", None)
+        return table
+
     def get_bar_dues(self) -> QuerySet:
         dues = Due.objects.with_balance()
         for name in BAR_FILTERS:
@@ -262,7 +275,7 @@ class DueViewSet(RecordViewSet):
     index_view_class = DueIndexView
     inspect_view_class = DueInspectView
     filterset_class = DueFilterSet
-    search_fields = ("membership__organisation__search_text",)
+    search_fields = ("membership__organisation__search_text", "invoice__organisation__search_text")
     search_numbers = (Number.stored_in("invoice__number"),)
     search_order = 90
     ordering = ("urgency", "-year", "membership__organisation__search_text", "pk")
@@ -275,6 +288,7 @@ class DueViewSet(RecordViewSet):
         EuroColumn("amount", label="Montant", accessor="net_amount", sort_key="amount", classname="bo-wide"),
         EuroColumn("paid", label="Reçu", accessor=lambda due: due.paid or None, classname="bo-wide"),
         EuroColumn("outstanding", label="Reste dû", accessor=lambda due: due.outstanding or None),
+        Column("debtor", label="Débiteur"),
         AbsoluteDateColumn("deadline", label="Échéance", sort_key="deadline", classname="bo-wide"),
         UndeliveredStatusColumn(
             "state_label",
@@ -298,10 +312,14 @@ class DueViewSet(RecordViewSet):
         ("Échéance", "deadline"),
         ("N° de l’appel", lambda due: due.invoice.number if due.invoice else None),
         ("Motif de la réduction", "reduction_reason"),
+        ("Débiteur", "debtor.display_name"),
+        ("Référence du débiteur", "debtor.reference"),
     ]
 
     def get_queryset(self, request):
-        dues = Due.objects.with_balance().select_related("membership__organisation", "college", "invoice")
+        dues = Due.objects.with_balance().select_related(
+            "membership__organisation", "college", "invoice__organisation"
+        )
         # Late dues come first, then the other unpaid ones, then those that are settled.
         urgency = Case(
             When(outstanding_sum__lte=0, then=2),
@@ -360,4 +378,6 @@ class DuesRateViewSet(RecordViewSet):
 
 due_viewset = DueViewSet()
 dues_rate_viewset = DuesRateViewSet()
-origin_finders[Source.DUES] = lambda invoice: Due.objects.filter(invoice=invoice).first()
+origin_finders[Source.DUES] = lambda invoice: Due.objects.filter(
+    invoice=invoice.transferred_to_id or invoice.pk
+).first()

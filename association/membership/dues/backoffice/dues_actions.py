@@ -14,8 +14,8 @@ from association.finance.models import FinanceSettings, Invoice
 from association.finance.recipients import describe_invoice_recipients, format_billing_address
 from association.finance.rules import MAX_ORDER_NUMBER_LENGTH
 from association.finance.services.seller import complete_seller
-from association.membership.dues.backoffice.notices import describe_missing_order_number
-from association.membership.dues.services import dues
+from association.membership.dues.backoffice.notices import describe_credit_use, describe_missing_order_number
+from association.membership.dues.services import dues, leaving
 from association.membership.representatives.services import get_billing_addresses
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
@@ -59,7 +59,7 @@ class DueTransitionView(TransitionView):
             corrected: For a credit note, the call that it corrects, whose address it takes.
         """
         due = self.object
-        organisation = due.transferred_to or due.membership.organisation
+        organisation = due.debtor
         if corrected:
             recipients = describe_invoice_recipients(corrected)
         else:
@@ -92,6 +92,7 @@ class CallDueView(DueTransitionView):
         organisation = self.object.membership.organisation
         return [
             f"Montant demandé : {euros(self.object.outstanding)}.",
+            *describe_credit_use([self.object], self.request.user),
             self.describe_delivery("l’appel"),
             *get_billing_warnings(organisation, self.object.year),
             *describe_missing_order_number(organisation, self.object.year, self.request.get_full_path()),
@@ -146,6 +147,26 @@ class ReissueCallView(DueTransitionView):
         ]
 
 
+class TransferDueView(DueTransitionView):
+    slug = "reprendre"
+    label = "Facturer à l’organisation absorbante"
+    icon = "redirect"
+    service = staticmethod(leaving.transfer_due)
+    guard = staticmethod(leaving.check_transferable)
+    is_primary = True
+    success_message = "elle n’est plus due par l’organisation absorbée."
+
+    def get_consequences(self) -> list[str]:
+        due = self.object
+        sentences = [
+            f"Le solde de {euros(due.outstanding)} est facturé à « {due.membership.merged_into} », "
+            "par e-mail si son adresse est connue."
+        ]
+        if due.invoice_id:
+            sentences.append(f"Un avoir l’annule sur l’appel de « {due.membership} ».")
+        return sentences
+
+
 class ReduceDueView(DueTransitionView):
     slug = "reduire"
     label = "Réduire le montant"
@@ -198,4 +219,11 @@ class LiftExemptionView(DueTransitionView):
         return [f"Les {euros(self.object.amount)} sont de nouveau dus. Il restera à envoyer l’appel."]
 
 
-DUE_ACTION_VIEWS = (CallDueView, ReissueCallView, ReduceDueView, ExemptFromDueView, LiftExemptionView)
+DUE_ACTION_VIEWS = (
+    TransferDueView,
+    CallDueView,
+    ReissueCallView,
+    ReduceDueView,
+    ExemptFromDueView,
+    LiftExemptionView,
+)

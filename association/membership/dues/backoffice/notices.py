@@ -8,6 +8,7 @@ from django.utils.html import format_html
 
 from association.finance.bank.models import BankLine
 from association.finance.bank.rules import UninvoicedDebt, get_words
+from association.finance.customer_accounts import Account
 from association.finance.services.chorus_pro import get_customers_of_unknown_sector
 from association.membership.dues.rules import DueState
 from association.membership.dues.services import years
@@ -18,9 +19,10 @@ from association.membership.organisation_page.services import (
     get_request_days,
 )
 from association.organisations.models import Organisation
+from association.people.models import User
 from cms.backoffice.display import display_value, link_to_record
 from cms.backoffice.link_permissions import link_if_allowed
-from cms.core.french import euros, format_count
+from cms.core.french import ZERO_EUROS, euros, format_count
 
 MAX_NAMED_MEMBERS = 5
 
@@ -101,6 +103,28 @@ def describe_advance_payers(waiting: Iterable[Due]) -> list[str]:
     )
     links = [link_to_record(due, f"« {due.membership} »") for due in payers]
     return [format_html(sentence, display_value(links))]
+
+
+def describe_credit_use(waiting: Iterable[Due], user: User) -> list[str]:
+    """Return sentences about the members to call that have a credit: what is deducted, and what is not."""
+    of_dues = Account.of_dues().get_credits()
+    credits = Account.for_membership_staff(user).get_credits()
+    deducted = []
+    kept = []
+    for due in waiting:
+        key = due.membership.organisation_id
+        amount = due.amount - due.reduction
+        deduction = min(of_dues.get(key, ZERO_EUROS), amount)
+        rest = credits.get(key, ZERO_EUROS) - deduction
+        if deduction:
+            deducted.append(link_to_record(due.debtor, f"« {due.debtor} » ({euros(deduction)})"))
+        if rest and deduction < amount:
+            kept.append(link_to_record(due.debtor, f"« {due.debtor} » ({euros(rest)})"))
+    sentences = {
+        "Trop-perçu de cotisation, déduit de l’appel : {}.": deducted,
+        "Trop-perçu sur une autre facture, que l’e-mail signale sans le déduire : {}.": kept,
+    }
+    return [format_html(sentence, display_value(links)) for sentence, links in sentences.items() if links]
 
 
 def as_uninvoiced_debt(due: Due) -> UninvoicedDebt:

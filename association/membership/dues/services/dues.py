@@ -9,11 +9,11 @@ from decimal import Decimal
 from typing import TYPE_CHECKING, Any, cast
 
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from association.finance.models import Invoice, InvoiceLine
-from association.finance.rules import Source
+from association.finance.rules import Source, spread
 from association.finance.services.invoices import (
     Customer,
     check_can_invoice,
@@ -257,10 +257,10 @@ def reissue_call(
     """Replace a rejected or imported call by a new one, for the same amount, and e-mail it.
 
     Chorus Pro never takes again a number that the buyer has rejected. The credit note is not e-mailed:
-    the buyer has not booked the first call.
+    the buyer has not booked the first call. What had settled a part of it goes to the new one.
 
     Raises:
-        BusinessRuleError: The call is neither rejected nor imported, or has received a payment.
+        BusinessRuleError: `check_can_reissue()` refuses the call.
     """
     due = lock_due(due)
     check_can_reissue(due)
@@ -295,12 +295,13 @@ def reissue_call(
 
 
 def check_can_reissue(due: Due) -> None:
-    """Raise BusinessRuleError unless a call is wholly unpaid, and imported or rejected on Chorus Pro."""
+    """Raise BusinessRuleError unless a call is owed, and is rejected on Chorus Pro or imported and unpaid."""
     call = due.invoice
     is_replaceable = call is not None and (call.is_imported or (call.rejected_on and not call.deposited_on))
     if not is_replaceable or due.transferred_to:
         raise BusinessRuleError(f"L’appel de « {due} » n’est pas rejeté sur Chorus Pro.")
-    if due.paid or not due.outstanding:
+    is_partly_paid_import = call is not None and call.is_imported and due.paid
+    if is_partly_paid_import or not due.outstanding:
         raise BusinessRuleError(f"« {due} » est soldée ou a déjà reçu un paiement.")
 
 
@@ -356,17 +357,25 @@ def prepare_member_due(*, membership: Membership, year: int, user: User | None =
     due = Due.objects.filter(membership=membership, year=year).first()
     if due:
         return lock_due(due)
+    due = build_member_due(membership, year)
+    due.save()
+    audit.record(due, "membership.prepare_due", user=user, changes={"amount": [None, due.amount]})
+    return lock_due(due)
+
+
+def build_member_due(membership: Membership, year: int) -> Due:
+    """Return an unsaved due at the rate of the college that a member has in a year.
+
+    Raises:
+        BusinessRuleError: The member has no college, or its amount is unknown.
+    """
     periods = membership.college_periods.all()
     # The period of a member that is admitted for a later date has not begun.
     period = periods.active(get_reference_day(year)).first() or periods.order_by("pk").last()
     if period is None:
         raise BusinessRuleError(f"« {membership} » n’a pas de collège : sa cotisation est inconnue.")
     amount, bracket = _get_amount_and_bracket(period.college, membership.organisation, year)
-    due = Due.objects.create(
-        membership=membership, year=year, college=period.college, amount=amount, bracket=bracket
-    )
-    audit.record(due, "membership.prepare_due", user=user, changes={"amount": [None, amount]})
-    return lock_due(due)
+    return Due(membership=membership, year=year, college=period.college, amount=amount, bracket=bracket)
 
 
 @transaction.atomic
@@ -461,7 +470,7 @@ def reduce_due(*, due: Due, amount: Decimal, reason: str, user: User | None = No
         raise BusinessRuleError(f"Saisissez un montant entre 0 et {euros(maximum)}.")
     changes: dict[str, list] = {"amount": [due.net_amount, amount], "reason": [None, reason]}
     if due.invoice:
-        issue_credit_note(invoice=due.invoice, amount=maximum - amount, reason=reason, user=user)
+        _credit_calls(due.invoice, maximum - amount, reason, user)
     else:
         due.reduction = maximum - amount
         due.reduction_reason = reason if due.reduction else ""
@@ -469,6 +478,15 @@ def reduce_due(*, due: Due, amount: Decimal, reason: str, user: User | None = No
     action = "membership.reduce_due" if amount else "membership.exempt_due"
     audit.record(due, action, user=user, changes=changes)
     return due
+
+
+def _credit_calls(latest: Invoice, amount: Decimal, reason: str, user: User | None) -> None:
+    """Cancel some euros of a call and, past what is left of it, of those whose balance it took over."""
+    calls = Invoice.objects.filter(Q(pk=latest.pk) | Q(transferred_to=latest)).with_balance().order_by("-pk")
+    shares = spread(amount, (call.total - call.credited for call in calls))
+    for call, share in zip(calls, shares, strict=True):
+        if share:
+            issue_credit_note(invoice=call, amount=share, reason=reason, user=user)
 
 
 @transaction.atomic

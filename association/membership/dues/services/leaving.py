@@ -1,22 +1,29 @@
-"""What becomes of the unpaid dues of a member that leaves."""
+"""What becomes of the dues of a member that leaves."""
 
 from __future__ import annotations
 
+from contextlib import suppress
 from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import QuerySet, TextChoices
+from django.db.models import Q, QuerySet, TextChoices
 
-from association.finance.models import InvoiceLine
+from association.finance.customer_accounts import Account
+from association.finance.models import Invoice, InvoiceLine
 from association.finance.rules import Source
-from association.finance.services.invoices import Customer, issue_credit_note, issue_invoice, write_off
+from association.finance.services.invoices import Customer, check_can_invoice, issue_invoice, write_off
+from association.finance.services.payments import carry_payment_over
+from association.finance.services.transfers import transfer_balance
 from association.membership.dues.rules import prorate
-from association.membership.dues.services.dues import exempt_due, lock_due, reduce_due
+from association.membership.dues.services import dues
+from association.membership.dues.services.years import is_called
 from association.membership.models import Due, Membership
 from cms.core import audit
 from cms.core.dated import get_last_day, today
+from cms.core.errors import BusinessRuleError, get_refusal
+from cms.core.french import ZERO_EUROS
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -27,16 +34,32 @@ class UnpaidDuesOutcome(TextChoices):
     KEEP = "keep", "Elles restent dues"
     PRO_RATA = "pro_rata", "Réduire celle de l’année de départ au prorata des jours d’adhésion"
     WRITE_OFF = "write_off", "Les abandonner (passage en perte)"
-    TRANSFER = "transfer", "Les facturer à l’organisation absorbante"
 
 
 def get_unpaid_dues(membership: Membership) -> QuerySet[Due]:
-    """Return the dues of a membership that have a balance to pay, called or not, oldest first."""
+    """Return the dues that a member has to pay, called or not, oldest first. A merger may have added some."""
+    is_debtor = Q(invoice__organisation=membership.organisation_id) | Q(invoice=None, membership=membership)
     return (
-        Due.objects.with_balance()
-        .filter(membership=membership, outstanding_sum__gt=Decimal(0))
-        .order_by("year")
+        Due.objects.filter(is_debtor).with_balance().filter(outstanding_sum__gt=Decimal(0)).order_by("year")
     )
+
+
+def get_unprepared_dues(membership: Membership) -> list[Due]:
+    """Return, unsaved, the dues that a member was never asked: this year's, and last year's if it had a call.
+
+    A year whose amount is unknown or zero is left out.
+    """
+    if membership.active_from is None:
+        return []
+    this_year = today().year
+    years = [this_year - 1, this_year] if is_called(this_year - 1) else [this_year]
+    prepared = set(membership.dues.values_list("year", flat=True))
+    unprepared = []
+    for year in years:
+        if year >= membership.active_from.year and year not in prepared:
+            with suppress(BusinessRuleError):
+                unprepared.append(dues.build_member_due(membership, year))
+    return [due for due in unprepared if due.amount]
 
 
 @transaction.atomic
@@ -48,57 +71,103 @@ def settle_unpaid_dues(
     into: Organisation | None = None,
     user: User | None = None,
 ) -> None:
-    """Apply an UnpaidDuesOutcome to the unpaid dues of a membership that is about to end.
+    """Apply an UnpaidDuesOutcome to the dues of a membership that is about to end.
 
-    The years that begin after the membership are cancelled, unless the dues are kept. A pro rata leaves
-    earlier years as they are. A due that was never called is exempted instead of written off, since it is not
-    in the ledger.
+    Whatever the outcome, the dues that it was never asked are prepared, those of the years that begin after
+    it are cancelled, and what it has overpaid in dues settles the others. A pro rata leaves earlier years as
+    they are. A due that was never called is exempted instead of written off, since it is not in the ledger.
 
     Args:
         on: The first day after the membership.
-        into: The absorbing organisation, which a transfer requires.
+        into: The absorbing organisation. It is invoiced for what stays owed, if the network can invoice.
     """
-    for due in map(lock_due, get_unpaid_dues(membership)):
+    last_day = get_last_day(on)
+    reason = f"Fin de l’adhésion le {last_day:%d/%m/%Y}"
+    for due in get_unprepared_dues(membership):
+        if due.year <= last_day.year:
+            dues.prepare_member_due(membership=membership, year=due.year, user=user)
+    for due in map(dues.lock_due, membership.dues.filter(year__gt=last_day.year)):
+        if not get_refusal(dues.check_reducible, due):
+            dues.reduce_due(due=due, amount=ZERO_EUROS, reason=reason, user=user)
+    if outcome == UnpaidDuesOutcome.PRO_RATA:
+        _prorate_last_year(membership, on, user)
+    for due in get_unpaid_dues(membership):
+        due = _apply_credit(due, user)
         if not due.outstanding:
-            continue  # It was paid while the lock was awaited.
-        is_not_owed = date(due.year, 1, 1) >= on and outcome != UnpaidDuesOutcome.KEEP
-        if is_not_owed or (outcome == UnpaidDuesOutcome.PRO_RATA and due.year == on.year):
-            share = prorate(due.amount, due.year, membership.active_from, on)
-            if share.amount < due.net_amount:
-                reduce_due(due=due, amount=share.amount, reason=share.reason, user=user)
-        elif outcome == UnpaidDuesOutcome.WRITE_OFF:
-            reason = f"Fin de l’adhésion le {get_last_day(on):%d/%m/%Y}"
-            if due.invoice:
-                write_off(invoice=due.invoice, reason=reason, user=user)
-            else:
-                exempt_due(due=due, reason=reason, user=user)
-        elif outcome == UnpaidDuesOutcome.TRANSFER and into:
-            _transfer_due(due, into, user)
+            continue
+        if outcome == UnpaidDuesOutcome.WRITE_OFF:
+            _abandon(due, reason, user)
+        elif into and not get_refusal(check_can_invoice):
+            _transfer(due, into, user)
 
 
-def _transfer_due(due: Due, into: Organisation, user: User | None) -> None:
-    """Invoice the balance of a due to the organisation that takes over the debt, and cancel it on the call.
+def _prorate_last_year(membership: Membership, on: date, user: User | None) -> None:
+    unpaid = get_unpaid_dues(membership).filter(membership=membership, year=get_last_day(on).year)
+    for due in map(dues.lock_due, unpaid):
+        share = prorate(due.amount, due.year, membership.active_from, on)
+        if share.amount < due.net_amount:
+            dues.reduce_due(due=due, amount=share.amount, reason=share.reason, user=user)
 
-    The due then follows the new invoice. What the call had settled is deducted from it, like a reduction.
-    """
+
+def _apply_credit(due: Due, user: User | None) -> Due:
+    """Settle a called due with what its debtor has overpaid in dues, and return it, locked."""
     if due.invoice:
-        reason = f"Solde facturé à « {into} » après la fusion"
-        issue_credit_note(invoice=due.invoice, amount=due.outstanding, reason=reason, user=user)
-        settled = due.amount - due.outstanding
-        if settled > due.reduction:
-            due.reduction = settled
-            due.reduction_reason = f"Payé ou réduit avant la fusion, sur l’appel {due.invoice.number}"
-    subject = f"Cotisation {due.year}"
-    line = InvoiceLine(label=subject, description=f"Solde dû par « {due.membership} »", total=due.outstanding)
+        overpayments = Account.of_dues().for_customer(due.invoice).payments.unallocated()
+        for payment in overpayments.order_by("received_on", "pk"):
+            carry_payment_over(payment=payment, invoice=due.invoice, user=user)
+    return dues.lock_due(due)
+
+
+def _abandon(due: Due, reason: str, user: User | None) -> None:
+    if due.invoice is None:
+        dues.exempt_due(due=due, reason=reason, user=user)
+        return
+    for call in Invoice.objects.filter(Q(pk=due.invoice_id) | Q(transferred_to=due.invoice)).unpaid():
+        write_off(invoice=call, reason=reason, user=user)
+
+
+@transaction.atomic
+def transfer_due(*, due: Due, user: User | None = None) -> Due:
+    """Invoice to the organisation that absorbed a member a due that is still in that member's name.
+
+    Raises:
+        BusinessRuleError: There is nothing to transfer, or the network cannot invoice yet.
+    """
+    due = dues.lock_due(due)
+    check_transferable(due)
+    check_can_invoice()
+    due = _apply_credit(due, user)
+    if due.outstanding and due.membership.merged_into:
+        _transfer(due, due.membership.merged_into, user)
+    return due
+
+
+def check_transferable(due: Due) -> None:
+    """Raise BusinessRuleError unless an absorbed member still owes a due. It needs `with_balance()`."""
+    if not due.membership.merged_into_id or due.transferred_to or not due.outstanding:
+        raise BusinessRuleError(f"« {due} » n’est pas due par une organisation absorbée.")
+
+
+def _transfer(due: Due, into: Organisation, user: User | None) -> None:
+    """Invoice the balance of a locked due to the organisation that takes over the debt. The due follows."""
+    subject = f"Cotisation {due.year} : solde repris de « {due.membership} »"
     customer = Customer.from_organisation(into)
-    due.invoice = issue_invoice(
-        customer=customer,
-        source=Source.DUES,
-        subject=f"{subject} : solde repris de « {due.membership} »",
-        lines=[line],
-        income_year=due.year,
-        user=user,
-    )
+    if due.invoice:
+        if not Invoice.objects.filter(pk=due.invoice_id).unpaid().exists():
+            return  # The balance is that of an earlier call, whose payment was returned.
+        reason = f"Solde facturé à « {into} » après la fusion"
+        due.invoice = transfer_balance(
+            invoice=due.invoice, customer=customer, subject=subject, reason=reason, user=user
+        )
+    else:
+        due.invoice = issue_invoice(
+            customer=customer,
+            source=Source.DUES,
+            subject=subject,
+            lines=[InvoiceLine(label=subject, total=due.outstanding)],
+            income_year=due.year,
+            user=user,
+        )
     due.has_assumed_deadline = False
-    due.save(update_fields=["invoice", "reduction", "reduction_reason", "has_assumed_deadline", "updated_at"])
+    due.save(update_fields=["invoice", "has_assumed_deadline", "updated_at"])
     audit.record(due, "membership.call_due", user=user, changes={"called_on": [due.called_on, today()]})

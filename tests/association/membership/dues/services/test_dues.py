@@ -233,6 +233,15 @@ def test_rejected_call_is_replaced_for_what_is_owed_and_only_the_new_one_is_emai
     assert (due.invoice.number in new.notes, new.due.reduction_reason == "Geste") == (True, amount == 100)
 
 
+@draws_no_pdf
+def test_rejected_call_gives_what_had_settled_it_to_the_new_one(called):
+    pay(called.invoice, amount=20)
+    Invoice.objects.update(rejected_on=today(), rejection_reason="Engagement inconnu")
+    due = reload_due(dues.reissue_call(due=called, order_number="EJ-9", service_code=""))
+    assert (due.invoice.total, due.paid, due.outstanding) == (120, 20, 100)
+    assert Invoice.objects.unpaid().get() == due.invoice != called.invoice
+
+
 @pytest.mark.parametrize(
     ("call", "paid", "outstanding", "message"),
     [

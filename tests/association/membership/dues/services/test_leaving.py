@@ -1,17 +1,27 @@
-"""Tests of what becomes of the unpaid dues of a member that leaves."""
+"""Tests of what becomes of the dues of a member that leaves."""
 
 from datetime import date
+from decimal import Decimal
 
 import pytest
 
-from association.finance.models import Invoice
-from association.membership.dues.services.dues import call_due
-from association.membership.dues.services.leaving import get_unpaid_dues, settle_unpaid_dues
-from association.membership.models import Due
+from association.finance.backoffice.closing import ClosingView
+from association.finance.customer_accounts import Account
+from association.finance.models import FinanceSettings, Invoice
+from association.finance.services.payments import cancel_payment
+from association.membership.dues.services.dues import call_due, reduce_due
+from association.membership.dues.services.leaving import (
+    get_unpaid_dues,
+    get_unprepared_dues,
+    settle_unpaid_dues,
+    transfer_due,
+)
+from association.membership.models import Due, Membership
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
 from tests import factories
-from tests.association.finance.factories import set_finance_settings
-from tests.association.finance.rows import create_payment
-from tests.association.membership.dues_factories import reload_due
+from tests.association.finance.factories import pay, set_finance_settings
+from tests.association.membership.dues_factories import create_rate, reload_due
 from tests.association.membership.rows import create_due, create_membership
 from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
@@ -31,6 +41,18 @@ def called(member):
     return call_due(due=create_due(member, 365, 2025), send=False)
 
 
+def get_sums(due):
+    due = reload_due(due)
+    return due.net_amount, due.paid, due.outstanding
+
+
+def absorb(membership, outcome="keep"):
+    """Settle the dues of a member for its merger into a new member, and return that one."""
+    absorber = create_membership()
+    settle_unpaid_dues(membership=membership, outcome=outcome, on=JULY, into=absorber.organisation)
+    return absorber
+
+
 def test_unpaid_dues_are_those_of_the_member_that_have_a_balance(member):
     unpaid = create_due(member)
     create_due(member, 0, 2020)
@@ -41,11 +63,12 @@ def test_unpaid_dues_are_those_of_the_member_that_have_a_balance(member):
 @pytest.mark.parametrize(
     ("outcome", "on", "owed"),
     [
-        ("keep", JULY, [365, 365, 365]),
+        ("keep", JULY, [365, 365, 0]),
         ("pro_rata", JULY, [365, 181, 0]),
         ("pro_rata", date(2026, 1, 1), [365, 365, 0]),
         ("write_off", JULY, [0, 0, 0]),
-        ("transfer", date(2026, 1, 1), [365, 365, 0]),
+        ("keep", date(2026, 1, 1), [365, 365, 0]),
+        ("keep", date(2026, 1, 2), [365, 365, 365]),
     ],
 )
 def test_uncalled_dues_are_kept_reduced_or_exempted_and_later_years_are_not_owed(member, outcome, on, owed):
@@ -60,9 +83,7 @@ def test_pro_rata_never_raises_a_due_and_keeping_invoices_nobody(member):
     due = create_due(member, 365, 2025, reduction=184, reduction_reason="Geste")
     with record_effects() as effects:
         for outcome in ("pro_rata", "keep"):
-            settle_unpaid_dues(
-                membership=member, outcome=outcome, on=JULY, into=factories.OrganisationFactory()
-            )
+            settle_unpaid_dues(membership=member, outcome=outcome, on=JULY)
     assert (reload_due(due).outstanding, effects.actions) == (181, [])
 
 
@@ -76,7 +97,7 @@ def test_pro_rata_leaves_the_year_of_arrival_whole(member):
 def test_uncalled_due_is_invoiced_to_the_absorbing_organisation(member):
     due = create_due(member, 365, 2025)
     into = factories.OrganisationFactory()
-    settle_unpaid_dues(membership=member, outcome="transfer", on=JULY, into=into)
+    settle_unpaid_dues(membership=member, outcome="keep", on=JULY, into=into)
     assert (reload_due(due).transferred_to, Invoice.objects.get().total) == (into, 365)
 
 
@@ -94,13 +115,85 @@ def test_called_due_is_written_off_without_an_email(member, called):
 def test_balance_is_cancelled_on_the_call_and_invoiced_to_the_absorbing_organisation(member, called, paid):
     into = factories.OrganisationFactory(billing_email="compta@chu.invalid")
     if paid:
-        create_payment(called.invoice, amount=paid)
+        pay(called.invoice, amount=paid)
     with record_effects() as effects:
-        settle_unpaid_dues(membership=member, outcome="transfer", on=JULY, into=into)
+        settle_unpaid_dues(membership=member, outcome="keep", on=JULY, into=into)
     unpaid = Invoice.objects.unpaid().get()
     assert (unpaid.organisation, unpaid.total, unpaid.due) == (into, 365 - paid, called)
-    assert (unpaid.due.reduction, bool(unpaid.due.reduction_reason)) == (paid, bool(paid))
+    due = reload_due(called)
+    assert (due.debtor, due.reduction, *get_sums(due)) == (into, 0, 365, paid, 365 - paid)
     assert (effects.actions[-1], effects.emails) == (
         "membership.call_due",
         [("finance.invoice", "compta@chu.invalid")],
     )
+
+
+def test_transferred_due_follows_its_first_call_and_a_second_merger(member, called):
+    payment = pay(called.invoice, amount=65)
+    first = absorb(member, "pro_rata")
+    pay(reload_due(called).invoice, amount=16)
+    last = absorb(first)
+    assert (reload_due(called).debtor, *get_sums(called)) == (last.organisation, 181, 81, 100)
+    cancel_payment(payment=payment, reason="Chèque impayé")
+    assert get_sums(called) == (181, 16, Account.of_dues().owed) == (181, 16, 165)
+
+
+def test_transferred_due_is_reduced_below_what_the_absorbed_member_paid(member, called):
+    pay(called.invoice, amount=65)
+    absorb(member)
+    reduce_due(due=called, amount=Decimal(60), reason="Geste")
+    assert (reload_due(called).state, *get_sums(called)) == ("paid", 60, 60, 0)
+    assert Account.of_dues().for_organisation(member.organisation).credit == 5
+
+
+def test_transferred_due_is_not_income_of_a_later_year(member):
+    call_due(due=create_due(member), send=False)
+    into = factories.OrganisationFactory()
+    settle_unpaid_dues(membership=member, outcome="keep", on=date(today().year + 1, 1, 1), into=into)
+    assert Invoice.objects.unpaid().get().organisation == into
+    assert not any(ClosingView(year=today().year).get_sums().values())
+
+
+def test_later_year_is_cancelled_and_its_payment_settles_what_stays_owed(member, called):
+    later = call_due(due=create_due(member, 400, 2026), send=False)
+    pay(later.invoice)
+    settle_unpaid_dues(membership=member, outcome="write_off", on=date(2026, 1, 1))
+    assert [get_sums(due) for due in (called, later)] == [(365, 365, 0), (0, 0, 0)]
+    assert Account.of_dues().credit == 35
+
+
+@pytest.mark.parametrize(("outcome", "owed"), [("keep", 365), ("pro_rata", 92), ("write_off", 0)])
+def test_due_that_was_never_prepared_is_settled_like_the_others(outcome, owed):
+    year = today().year
+    member = create_membership(since=date(year, 10, 1))
+    create_rate(member.college_periods.get().college, 365, year)
+    settle_unpaid_dues(membership=member, outcome=outcome, on=date(year + 1, 1, 1))
+    due = reload_due(member.dues.get())
+    assert (due.year, round(due.outstanding), due.invoice) == (year, owed, None)
+
+
+def test_last_year_is_unprepared_if_it_had_a_call_and_no_year_after_the_end_is_prepared(member):
+    year = today().year
+    for rate_year in (year - 1, year):
+        create_rate(member.college_periods.get().college, year=rate_year)
+    assert [due.year for due in get_unprepared_dues(member)] == [year]
+    newcomer = create_membership(since=date(year, 1, 1))
+    create_due(create_membership(), year=year - 1, call={})
+    assert [len(get_unprepared_dues(row)) for row in (member, newcomer)] == [2, 1]
+    settle_unpaid_dues(membership=member, outcome="keep", on=date(year, 1, 1))
+    assert member.dues.get().year == year - 1
+
+
+def test_due_left_on_an_absorbed_member_is_transferred_afterwards_once(member, called):
+    FinanceSettings.objects.update(iban="")
+    into = absorb(member).organisation
+    assert not Due.objects.to_transfer()
+    Membership.objects.filter(pk=member.pk).update(merged_into=into, ended_on=JULY)
+    assert list(Due.objects.to_transfer()) == [called]
+    set_finance_settings()
+    with record_effects() as effects:
+        transfer_due(due=called)
+    assert (reload_due(called).debtor, list(Due.objects.to_transfer())) == (into, [])
+    assert effects.actions == ["finance.issue", "finance.credit", "finance.issue", "membership.call_due"]
+    with pytest.raises(BusinessRuleError, match="absorbée"):
+        transfer_due(due=called)
