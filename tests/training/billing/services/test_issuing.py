@@ -2,11 +2,16 @@
 
 from datetime import timedelta
 from functools import partial
+from importlib import import_module
 
 import pytest
+from dateutil.relativedelta import relativedelta
+from django.apps import apps
 from django.core.files.base import ContentFile
 from django.utils import timezone
 
+from association.finance.journal.models import JournalLine
+from association.finance.models import Invoice
 from association.finance.services.invoices import issue_credit_note
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -132,6 +137,24 @@ def test_invoice_states_the_days_of_each_trainee_once_one_has_missed_some(lesson
         (100, False),
     ]
     assert issue_for(whole).lines.get().description == ""
+
+
+@pytest.mark.parametrize(("years_ahead", "role"), [(0, "training"), (1, "deferred_income")])
+def test_session_of_a_later_year_is_income_of_that_year(event, years_ahead, role):
+    starts_at = timezone.now() + relativedelta(years=years_ahead, hours=1)
+    update(event, starts_at=starts_at, ends_at=starts_at + timedelta(hours=1))
+    invoice = issue_for(create_seat(event, "Aubry", fee=EMPLOYER))
+    lines = JournalLine.objects.filter(entry__booked_on=today(), amount__lt=0)
+    assert (invoice.income_year, lines.get().role) == (starts_at.year, role)
+
+
+def test_migration_gives_older_invoices_the_year_of_their_session(event):
+    issue_credit_note(
+        invoice=issue_for(create_seat(event, "Aubry", fee=EMPLOYER)), reason="Geste", send=False
+    )
+    Invoice.objects.update(income_year=None)
+    import_module("training.billing.migrations.0013_income_years").set_income_years(apps, None)
+    assert [invoice.income_year for invoice in Invoice.objects.all()] == [event.starts_on.year] * 2
 
 
 def test_new_invoice_keeps_the_references_added_to_the_one_of_the_same_customer_that_it_replaces(event):
