@@ -235,3 +235,19 @@ def test_later_restore_of_an_archive_starts_beyond_an_earlier_one_on_any_machine
     advance_clock(timedelta(days=1))
     second = replaced_data.plan_last_ids(made_at)
     assert all(second[name] - last > 80_000 for name, last in first.items())
+
+
+@pytest.mark.parametrize("is_new_machine", [False, True])
+def test_second_restore_of_one_archive_gives_no_id_of_the_first(is_new_machine):
+    create_person()
+    made_at = timezone.now()
+    advance_clock(timedelta(hours=1))
+    with transaction.atomic():
+        id_gap.skip_ids(replaced_data.plan_last_ids(made_at))
+        lost = [create_person().pk for _ in range(2)]
+        with replaced_data.remembered(made_at, is_empty=is_new_machine):
+            transaction.set_rollback(True)
+    if is_new_machine:
+        advance_clock(timedelta(minutes=1))
+    id_gap.skip_ids(replaced_data.plan_last_ids(made_at))
+    assert create_person().pk > max(lost)
