@@ -143,6 +143,14 @@ def format_count(number: int, words: str) -> str:
     return f"{number} {agree(number, words, ' '.join(plural_words))}"
 
 
+def format_hours(hours: Decimal) -> str:
+    """Return a number of hours in words, unlike a time of day: « 7 heures » or « 1 heure 30 minutes »."""
+    whole, minutes = divmod(round(hours * 60), 60)
+    if whole and minutes:
+        return f"{format_count(whole, 'heure')} {format_count(minutes, 'minute')}"
+    return format_count(minutes, "minute") if minutes else format_count(whole, "heure")
+
+
 def format_large_count(number: int, singular: str, plural: str) -> str:
     """Format a number with thousands separators, and words whose plural is given: "1 200 messages ont"."""
     return f"{format_thousands(number)} {agree(number, singular, plural)}"

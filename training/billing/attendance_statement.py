@@ -7,8 +7,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
-from cms.core.french import ZERO_EUROS, elide, euros, format_count
-from cms.site.pages.templatetags.figures import figure
+from cms.core.french import ZERO_EUROS, elide, euros, format_count, format_hours
 from training.registration.rules.certificate_codes import format_certificate_code
 from training.registration.rules.lifecycle import State
 
@@ -64,7 +63,7 @@ class StatementRow:
         return [
             self.describe_participant(),
             self.describe_presence(session),
-            f"{figure(hours)} h" if self.seat.person_id else "",
+            format_hours(hours) if self.seat.person_id else "",
             format_certificate_code(self.certificate.code) if self.certificate else "",
             "" if self.amount is None else euros(self.amount),
         ]
@@ -74,7 +73,7 @@ def summarize(rows: Sequence[StatementRow]) -> str:
     """Return the French sentences that total the attendance, and what the reader's invoices charge."""
     certificates = [row.certificate for row in rows if row.certificate]
     hours = sum((certificate.hours for certificate in certificates), Decimal(0))
-    sentences = [f"{format_count(len(certificates), 'présence')}, pour {figure(hours)} h au total."]
+    sentences = [f"{format_count(len(certificates), 'présence')}, pour {format_hours(hours)} au total."]
     if amounts := [row.amount for row in rows if row.amount is not None]:
         total = euros(sum(amounts, ZERO_EUROS))
         sentences.append(f"Montant facturé : {total}, pour {format_count(len(amounts), 'place')}.")
@@ -83,7 +82,7 @@ def summarize(rows: Sequence[StatementRow]) -> str:
 
 def describe_session(session: CourseSession, rows: Sequence[StatementRow]) -> dict[str, Any]:
     """Return the part of the statement that lists a payer's seats at one session."""
-    about = f"{session.course.provider.name}, {session.when}. Durée : {figure(session.hours)} h."
+    about = f"{session.course.provider.name}, {session.when}. Durée : {format_hours(session.hours)}."
     return {
         "heading": session.course.public_title(),
         "text": f"{about}\n{summarize(rows)}",

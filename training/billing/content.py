@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from association.finance.models import FinanceSettings
@@ -10,7 +12,15 @@ from association.finance.seller import describe_seller
 from association.meetings.schedule import Slot, format_date_and_hours
 from association.organisations.models import Region, TerritorySettings
 from cms.core.errors import BusinessRuleError
-from cms.core.french import agree, elide, euros, format_count, format_list, french_date, french_time
+from cms.core.french import (
+    elide,
+    euros,
+    format_count,
+    format_hours,
+    format_list,
+    french_date,
+    french_time,
+)
 from cms.site.pages.templatetags.figures import figure
 from training.billing.models import Fee
 from training.catalogue.programme import format_programme
@@ -22,6 +32,7 @@ if TYPE_CHECKING:
 
 #: What stands between the length and the dates on an invoice. Issued invoices are searched for it.
 PER_PERSON = " par personne, "
+DECIMAL_HOURS_PATTERN = re.compile(r"(\d+),(\d+)\sheures?")
 
 
 def build_document_content(session: CourseSession, payer: Payer, settings: FinanceSettings) -> dict:
@@ -131,7 +142,7 @@ def describe_sale(session: CourseSession, payer: Payer, is_prorated: bool = Fals
     if is_prorated:
         sentences = [f"{nature}. Seules les heures suivies sont facturées."]
     else:
-        sentences = [f"{nature}, {_format_duration(session)}{PER_PERSON}{_format_session(session)}."]
+        sentences = [f"{nature}, {format_hours(session.hours)}{PER_PERSON}{_format_session(session)}."]
     if payer.kind == Fee.Payer.FUND:
         siret = f", SIRET {payer.siret}" if payer.siret else ""
         sentences.append(f"Pour les salariés de {', '.join(payer.employer)}{siret}.")
@@ -141,7 +152,7 @@ def describe_sale(session: CourseSession, payer: Payer, is_prorated: bool = Fals
 def list_schedule_phrases(session: CourseSession) -> list[str]:
     """Return the words with which `describe_sale()` would give the length, days and hours of a session."""
     days = [format_date_and_hours(Slot(sitting.starts_at, sitting.ends_at)) for sitting in session.sittings]
-    return [f", {_format_duration(session)}{PER_PERSON}", *days]
+    return [f", {format_hours(session.hours)}{PER_PERSON}", *days]
 
 
 def states_other_schedule(notes: str, phrases: Iterable[str]) -> bool:
@@ -151,18 +162,18 @@ def states_other_schedule(notes: str, phrases: Iterable[str]) -> bool:
     """
     if PER_PERSON not in notes:
         return False
+    # An issued invoice never changes, and some give their length as « 1,5 heure ».
+    notes = DECIMAL_HOURS_PATTERN.sub(lambda match: format_hours(Decimal(f"{match[1]}.{match[2]}")), notes)
     return any(phrase not in notes for phrase in phrases)
-
-
-def _format_duration(session: CourseSession) -> str:
-    return f"{figure(session.hours)} {agree(session.hours, 'heure', 'heures')}"
 
 
 def format_attended_hours(fee: Fee) -> str:
     """Return, for example, « 7 heures suivies sur 14 »."""
     hours = fee.attended_hours
-    ending = agree(hours, "", "s")
-    return f"{figure(hours)} heure{ending} suivie{ending} sur {figure(fee.registration.session.hours)}"
+    attended = "suivie" if hours == 1 else "suivies"
+    planned = fee.registration.session.hours
+    total = format_hours(planned) if hours % 1 or planned % 1 else figure(planned)
+    return f"{format_hours(hours)} {attended} sur {total}"
 
 
 def describe_attended_days(fee: Fee) -> str:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from association.finance.documents import get_amounts_data
 from cms.core.dated import today
-from cms.core.french import french_date
+from cms.core.french import format_hours, french_date
 from cms.documents import pdf
 from training.billing.rules import BillingDocumentKind
 
@@ -25,6 +26,7 @@ def render_billing_pdf(document: BillingDocument) -> bytes:
     amounts = get_amounts_data(list(document.lines.all()), document.content["vat_regime"])
     details = {
         "title": f"{title} n° {document.number}",
+        "duration": format_hours(Decimal(document.content["course"]["hours"].replace(",", "."))),
         "alone": is_self_funded,
         "issued_on": document.issued_on,
         "due_on": document.due_on,

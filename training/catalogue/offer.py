@@ -28,7 +28,7 @@ from django.utils.dates import MONTHS
 from cms.core.cleaners import fold_text, normalize_text
 from cms.core.french import french_date
 from cms.site.pages.audiences import Audience
-from cms.site.pages.templatetags.figures import figure
+from cms.site.pages.templatetags.figures import money
 from knowledge.facets import FacetedFilter
 from training.catalogue.models.courses import Course
 from training.catalogue.models.sessions import CourseSession
@@ -275,8 +275,8 @@ class OfferedCourse:
         prices = [ticket.price for ticket in self.course.public_ticket_types] or [self.course.price]
         if not max(prices):
             return "Gratuit"
-        highest = f"{figure(max(prices))} €"
-        return highest if min(prices) == max(prices) else f"de {figure(min(prices))} à {highest}"
+        highest = f"{money(max(prices))} €"
+        return highest if min(prices) == max(prices) else f"de {money(min(prices))} à {highest}"
 
     @property
     def next_session(self) -> ListedSession | None:

@@ -11,11 +11,10 @@ from django.utils.text import capfirst
 
 from association.finance.services.files import get_invoice_pdf
 from cms.core.dated import today
-from cms.core.french import agree, euros, french_date
+from cms.core.french import euros, format_hours, french_date
 from cms.documents import pdf
 from cms.documents.archives import build_zip, read_stored_file, sanitize_file_name
 from cms.mail import identity
-from cms.site.pages.templatetags.figures import figure
 from training.billing.document_kinds import get_billing_pdf
 from training.billing.services.fees import get_session_invoices
 from training.catalogue.models import CourseSession, Trainer
@@ -113,7 +112,7 @@ def _summary(session: CourseSession) -> Iterator[dict]:
 
 def _programme(session: CourseSession) -> Iterator[dict]:
     course = session.course
-    hours = f"{figure(session.hours)} {agree(session.hours, 'heure', 'heures')}"
+    hours = format_hours(session.hours)
     yield _section(course.public_title(), f"{course.provider.name}\n{hours}")
     texts = {
         "Créneaux": "\n".join(f"{slot} : {slot.venue.location_display}" for slot in session.slots.all()),

@@ -11,10 +11,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.core.dated import today
-from cms.core.french import agree, french_date
+from cms.core.french import format_hours, french_date
 from cms.documents import pdf
 from cms.documents.qr_codes import qr_code_svg
-from cms.site.pages.templatetags.figures import figure
 from training.catalogue.models.venues import Venue
 from training.registration.rules.certificate_codes import format_certificate_code
 
@@ -52,7 +51,7 @@ def render_certificate(certificate: Certificate) -> bytes:
         "declared": certificate.has_self_declared_name,
         "dates": dates,
         "where": where.lower() if where in Venue.Modality.labels else where,
-        "hours": f"{figure(hours)} {agree(hours, 'heure', 'heures')}",
+        "hours": format_hours(hours),
         "signatory": provider.signatory,
         "issued_by": content.get("issued_by", ""),
         "city": provider.signing_city,

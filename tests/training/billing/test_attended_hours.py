@@ -11,12 +11,13 @@ from association.finance.models import Invoice
 from association.finance.services.invoices import issue_credit_note
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
-from cms.core.french import french_date
+from cms.core.french import format_hours, french_date
 from tests import factories
 from tests.clock import advance_clock
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 from tests.training.billing.helpers import create_employer, register_employees
+from training.billing.content import PER_PERSON, states_other_schedule
 from training.billing.documents import render_billing_pdf
 from training.billing.services.fees import correct_fee, fees_to_invoice
 from training.billing.services.issuing import issue
@@ -121,7 +122,7 @@ def test_manager_is_warned_of_partial_attendance_before_invoicing(two_days, staf
     hold(two_days, "1110")
     page = staff_client(Role.TRAINING_MANAGER).get(reverse("billingdocument:session", args=[two_days.pk]))
     assert "n’ont suivi qu’une partie de la session" in page.text
-    assert squeeze("10,5 heures suivies sur 14, soit 135,00 €") in squeeze(page.text)
+    assert squeeze("10 heures 30 minutes suivies sur 14 heures, soit 135,00 €") in squeeze(page.text)
 
 
 def test_invoice_is_refused_if_attendance_changed_since_the_page_was_displayed(session):
@@ -183,3 +184,9 @@ def test_paid_options_are_not_prorated(session):
     invoice = issue_document(session, "invoice")
     assert invoice.total == 90 + 25
     assert squeeze("prix convenu de 180,00 € (options : 25,00 € en sus)") in get_text(invoice)
+
+
+def test_invoice_that_gives_its_length_in_decimals_still_matches_its_session():
+    phrases = [f", {format_hours(Decimal('1.5'))}{PER_PERSON}"]
+    assert not states_other_schedule(f"Action de formation, 1,5 heure{PER_PERSON}le 3 mai.", phrases)
+    assert states_other_schedule(f"Action de formation, 2,5 heures{PER_PERSON}le 3 mai.", phrases)

@@ -13,6 +13,7 @@ from django.utils import timezone
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.french import format_hours
 from cms.mail.models import Message
 from cms.site.pages.agenda import AgendaQuery
 from cms.site.pages.files.access import has_public_use
@@ -28,7 +29,6 @@ from training.catalogue.programme import build_programme, format_programme
 from training.catalogue.publishing import duplicate_course
 from training.catalogue.search import get_course_entries
 from training.catalogue.speaker_names import SpeakerName, find_outsiders
-from training.catalogue.templatetags.courses import duration
 from training.charter.companies import get_named_companies
 from training.registration.backoffice.participants_part import build_seats_bar
 from training.registration.models import Option, Question
@@ -88,7 +88,7 @@ def test_trainers_outside_the_team_are_recognised_as_typed(text, outsiders):
 
 
 def test_length_does_not_read_as_a_time_of_day():
-    assert duration(Decimal("13.5")).split() == ["13", "heures", "30", "minutes"]
+    assert format_hours(Decimal("13.5")).split() == ["13", "heures", "30", "minutes"]
 
 
 def test_seats_without_a_limit_are_a_share_of_all_seats_or_are_not_drawn():

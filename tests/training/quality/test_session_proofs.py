@@ -190,4 +190,4 @@ def test_convocation_method_is_recorded_and_missing_ones_reported(site):
 def test_half_days_not_matching_announced_hours_are_reported(staff_client, forgotten):
     manager = staff_client(Role.TRAINING_MANAGER)
     forgotten.slots.last().delete()
-    assert "totalisent 3,5 h" in manager.get(forgotten.get_backoffice_url()).text
+    assert "totalisent 3 heures 30 minutes" in manager.get(forgotten.get_backoffice_url()).text

@@ -28,8 +28,7 @@ from cms.backoffice.views.inspection import (
     TableSection,
     get_transition_buttons,
 )
-from cms.core.french import format_count, french_date, french_time
-from cms.site.pages.templatetags.figures import figure
+from cms.core.french import format_count, format_hours, french_date, french_time
 from training.billing.backoffice.detail_sections import PricePart, SalesPart
 from training.catalogue import services
 from training.catalogue.agenda_source import get_catalogue_url
@@ -191,8 +190,8 @@ class BaseSessionInspectView(RecordInspectView):
             return []
         return [
             Notice(
-                f"Les créneaux totalisent {figure(planned)} h, alors que le programme annonce "
-                f"{figure(announced)} h. Les conventions, factures et certificats indiquent la durée "
+                f"Les créneaux totalisent {format_hours(planned)}, alors que le programme annonce "
+                f"{format_hours(announced)}. Les conventions, factures et certificats indiquent la durée "
                 "des créneaux."
             )
         ]

@@ -1,13 +1,10 @@
 """The template tags of the site's sections about courses, whose app cannot import this one."""
 
-from decimal import Decimal
-
 from django import template
 from django.db.models import Subquery
 from django.utils import timezone
 from wagtail.images.models import Image
 
-from cms.core.french import format_count
 from cms.site.pages.layout.navigation import MenuItem
 from cms.site.pages.models import Theme
 from training.catalogue.agenda_source import get_catalogue_url
@@ -66,12 +63,3 @@ def courses_about(context: template.Context, theme: Theme | None) -> list[MenuIt
 @register.filter
 def portrait_of(portraits: dict[str, Image], name: str) -> Image | None:
     return portraits.get(name)
-
-
-@register.filter
-def duration(hours: Decimal) -> str:
-    """Return a number of hours in words, unlike a time of day: « 7 heures » or « 1 heure 30 minutes »."""
-    whole, minutes = divmod(round(hours * 60), 60)
-    if whole and minutes:
-        return f"{format_count(whole, 'heure')} {format_count(minutes, 'minute')}"
-    return format_count(minutes, "minute") if minutes else format_count(whole, "heure")

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Sequence
 from datetime import date, datetime, time
 from decimal import Decimal
 
-from cms.core.french import euros, format_list, french_date, french_time
+from cms.core.french import euros, format_hours, format_list, french_date, french_time
 
 #: The dates, the place, the link, and the price that staff corrected for this one person.
 ALWAYS_ANNOUNCED = ("half_days", "where", "modality", "link", "price")
@@ -78,8 +78,7 @@ def _format_time(day: str, hour: str) -> str:
 
 
 def _format_hours(number: str) -> str:
-    hours = Decimal(number).normalize()
-    return f"{hours:f}".replace(".", ",") + f" heure{'s' if hours >= 2 else ''}"
+    return format_hours(Decimal(number))
 
 
 def _format_price(amount: str) -> str:

@@ -4,21 +4,34 @@ from decimal import Decimal
 
 from django import template
 
-from cms.core.french import euros
+from cms.core.french import euros, format_hours, round_to_cents
 from cms.site.pages.templatetags.typography import NARROW_NBSP, NO_BREAK_SPACE
 
 register = template.Library()
 register.filter(euros)
+register.filter("duration", format_hours)
 
 
 @register.filter
 def figure(number: int | float | Decimal | None) -> str:
     """Format a number the French way (12 438,5), without trailing zeros. None becomes a dash."""
+    text = exact_figure(number)
+    return text.rstrip("0").removesuffix(",") if "," in text else text
+
+
+@register.filter
+def money(amount: Decimal | int | None) -> str:
+    """Format euros without their sign, and with both digits of the cents if there are any: 80, or 12,50."""
+    return exact_figure(None if amount is None else round_to_cents(amount))
+
+
+@register.filter
+def exact_figure(number: int | float | Decimal | None) -> str:
+    """Format a number like `figure`, but keep all the decimals of one that is not whole: 3 000,50."""
     if number is None:
         return "–"
     text = f"{number:,f}" if number % 1 else f"{int(number):,d}"
     whole, _, decimals = text.partition(".")
-    decimals = decimals.rstrip("0")
     whole = whole.replace(",", NARROW_NBSP).replace("-", "−")
     return f"{whole},{decimals}" if decimals else whole
 

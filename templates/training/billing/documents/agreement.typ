@@ -29,7 +29,7 @@
 il est convenu ce qui suit.
 
 == 1. La formation
-L’organisme dispense l’action de formation «~*#data.course.title*~», dont le programme est joint, #data.session.when (#lower(data.session.modality)). Elle dure #data.course.hours.replace(".", ",")~heures.
+L’organisme dispense l’action de formation «~*#data.course.title*~», dont le programme est joint, #data.session.when (#lower(data.session.modality)). Elle dure #data.duration.
 
 #for clause in data.course_clauses { par(clause) }
 

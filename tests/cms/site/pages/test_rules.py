@@ -4,12 +4,14 @@ from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 
 import pytest
+from django.template import Context, Template
 from hypothesis import given
 from hypothesis import strategies as st
 
 from cms.site.pages import rules
 from cms.site.pages.rules import is_file_name
-from cms.site.pages.templatetags.figures import figure
+from cms.site.pages.templatetags.charts import ChartBar
+from cms.site.pages.templatetags.figures import figure, money
 from cms.site.pages.templatetags.french_dates import pluralize
 
 FIRST = datetime(2020, 1, 1, tzinfo=UTC)
@@ -35,6 +37,14 @@ def test_spreadsheet_paste_round_trips(rows):
 @given(NUMBERS)
 def test_french_number_round_trips(number):
     assert rules.parse_number(figure(number)) == number
+
+
+def test_amounts_keep_both_digits_of_their_cents():
+    assert [money(Decimal(amount)) for amount in ("80.00", "12.5")] == ["80", "12,50"]
+    assert figure(Decimal("10.50")) == "10,5"
+    chart = Template('{% load charts %}{% bar_chart "c" "Montants" bars shares=False %}')
+    html = chart.render(Context({"bars": [ChartBar("Laboratoire", Decimal("3000.50"))]}))
+    assert html.count("3\u202f000,50") == html.count("3\u202f000") == 3
 
 
 @pytest.mark.parametrize(

@@ -46,7 +46,7 @@ def test_change_description_includes_previous_value():
         ("link", [], ["b"], "Le lien de la visioconférence est"),
         ("online", False, True, "de nouveau sur le site"),
         ("online", True, False, "plus sur le site"),
-        ("session_hours", "1.50", "2.00", "2 heures, au lieu de 1,5 heure."),
+        ("session_hours", "1.50", "2.00", "2 heures, au lieu de 1 heure 30 minutes."),
         ("price", "10.00", "0.00", "gratuit"),
     ],
 )
