@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime
 from typing import NamedTuple
 
@@ -199,12 +199,14 @@ class OfferedCourse:
 
     Attributes:
         is_online: Whether its charter is in force. If not, it only has a page because it took place.
+        is_cancelled: Whether all the sessions that it ever had are cancelled.
     """
 
     course: Course
     signed: SignedProgramme
     dates: list = field(default_factory=list)
     is_online: bool = True
+    is_cancelled: bool = False
 
     @property
     def title(self) -> str:
@@ -336,8 +338,12 @@ def get_offered_courses(
     """
     online = courses.online(timezone.localdate(now)).annotate(signed_content=F("charters__content"))
     offered = {
-        course.pk: OfferedCourse(course, SignedProgramme.from_content(course.signed_content))
-        for course in online.select_related("provider", "sign_up_terms", "image__credit")
+        course.pk: OfferedCourse(
+            course, SignedProgramme.from_content(course.signed_content), is_cancelled=course.is_cancelled
+        )
+        for course in online.with_cancelled_flag().select_related(
+            "provider", "sign_up_terms", "image__credit"
+        )
     }
     for session in get_listed_sessions(CourseSession.objects.filter(course__in=offered), now, since):
         offered[session.course].dates.append(session)
@@ -386,7 +392,11 @@ class CourseSearch:
     def __init__(self, query: Mapping[str, str], now: datetime) -> None:
         self.text = normalize_text(query.get("q", ""))[:100]
         courses = Course.objects.filter(audience=Audience.PROFESSIONALS).defer("programme")
-        self.all = get_offered_courses(courses, now)
+        online = get_offered_courses(courses, now)
+        # What is cancelled is listed as such until its date, and then no longer.
+        self.all = {
+            key: offered for key, offered in online.items() if offered.dates or not offered.is_cancelled
+        }
         past = self._set_past_events_apart(courses, now)
         add_departments(self.all.values())
         self._themes = {
@@ -439,10 +449,11 @@ class CourseSearch:
         sessions_by_course = defaultdict(list)
         for row in self._facets.filter_rows():
             sessions_by_course[row.offered.course.pk].append(row.date)
-        courses = [
-            OfferedCourse(self.all[key].course, self.all[key].signed, [date for date in rows if date])
-            for key, rows in sessions_by_course.items()
-        ]
+        courses = []
+        for key, rows in sessions_by_course.items():
+            offered = self.all[key]
+            dates = offered.dates if offered.is_cancelled else [date for date in rows if date]
+            courses.append(replace(offered, dates=dates))
         far_future = datetime.max.replace(tzinfo=timezone.get_default_timezone())
         return sorted(
             courses,
@@ -471,6 +482,11 @@ class CourseSearch:
             self._facets.facet(MONTH, "Mois", "Tous", dict(sorted(months.items()))),
             self._facets.facet(PROVIDER, "Organisme", "Tous", _sort_by_label(providers)),
         ]
+
+    @property
+    def course_count(self) -> int:
+        """The number of matching courses that are on offer, which a cancelled one is not."""
+        return sum(not offered.is_cancelled for offered in self.courses)
 
     @property
     def is_filtered(self) -> bool:

@@ -62,6 +62,21 @@ def test_catalogue_lists_published_professional_courses_that_match_by_next_sessi
         assert [offered.title for offered in CourseSearch(query, now).courses] == expected, query
 
 
+def test_cancelled_event_is_listed_as_such_but_not_counted_until_its_date(courses, now):
+    cancelled = create_bare_session(courses[NURSING], days=1, cancelled_on=today())
+    create_bare_session(courses[DRUGS], days=1, cancelled_on=today())
+    create_bare_session(courses[DRUGS], days=-9)
+    create_bare_session(courses[DRUGS], days=-8)
+    search = CourseSearch({}, now)
+    assert [(offered.title, offered.is_cancelled) for offered in search.courses] == [
+        (NURSING, True),
+        (DRUGS, False),
+    ]
+    assert (search.course_count, search.courses[0].featured_session.status) == (1, "cancelled")
+    later = CourseSearch({}, cancelled.ends_at)
+    assert ([offered.title for offered in later.courses], later.past_events) == ([DRUGS], [])
+
+
 def test_course_page_shows_the_sessions_of_a_published_course_however_old(courses, now):
     course = courses[NURSING]
     year_ago = now - timedelta(days=365)
