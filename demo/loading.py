@@ -48,7 +48,7 @@ from demo.knowledge import guidelines, other_networks, resources
 from demo.newsletter import newsletters
 from demo.observatory import activity, reports, sentinels
 from demo.size import SIZES, by_size, is_full_size
-from demo.training import billing, catalogue, congress, quality, registration
+from demo.training import billing, catalogue, charter, congress, quality, registration
 from demo.utils.indexing import defer_indexing
 
 
@@ -194,6 +194,7 @@ def _create_data(begin):
     catalogue.create_courses(posts, teacher, clerk)
     registration.create_registrations(posts)
     billing.bill_sessions()
+    charter.invoice_a_sponsor()
     bank_statements.create_bank_statement()
     quality.create_quality_records(teacher)
     congress.create_congress(posts)

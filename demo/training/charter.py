@@ -8,6 +8,7 @@ import hashlib
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 
+from association.finance.services.payments import record_payment
 from association.governance.bodies.signatories import get_signatories
 from association.people.models import InterestLink
 from cms.core.dated import today
@@ -31,6 +32,7 @@ from training.charter.rules.lifecycle import CharterState
 from training.charter.services import approval, funding, interests
 from training.charter.services import funders as payers
 from training.charter.services.content import build_content_to_sign
+from training.charter.services.invoicing import invoice_line
 from training.charter.services.versions import open_version, update_charter
 
 
@@ -59,6 +61,15 @@ def create_charters(courses, manager, officer):
             for years in range(by_size(small=1, full=2), 0, -1):
                 _create_past_charter(course, spec, funders, today().year - years, text, manager)
         _create_current_charter(course, spec, funders, text, manager)
+
+
+def invoice_a_sponsor():
+    """Invoice the largest sum that a company gives this year, and record its payment."""
+    lines = FundingLine.objects.filter(
+        charter__state=CharterState.PUBLISHED, charter__year=today().year, funder__kind=Funder.Kind.INDUSTRY
+    )
+    invoice = invoice_line(line=lines.first(), customer_address="5 avenue de l’Exemple\n31000 Toulouse")
+    record_payment(invoices=[invoice], amount=invoice.total, received_on=today())
 
 
 def _adopt_default_text():

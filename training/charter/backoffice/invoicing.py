@@ -17,7 +17,12 @@ from wagtail.admin.widgets.button import Button
 
 from association.finance.backoffice.actions import seen_balance_field
 from association.finance.backoffice.chorus_pro import SiretField
-from association.finance.backoffice.customers import get_billing_warnings, get_seller_warnings
+from association.finance.backoffice.customers import (
+    describe_credit,
+    get_billing_warnings,
+    get_seller_warnings,
+)
+from association.finance.customer_accounts import Account
 from association.finance.models import Invoice
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.finance.recipients import describe_invoice_recipients
@@ -118,6 +123,9 @@ class InvoiceLineView(CharterRowActionView):
         if self.signed.account and self.signed.account.amounts.to_refund:
             credit = euros(self.signed.account.amounts.to_refund)
             sentences.append(f"Les {credit} déjà payés par ce financeur y seront reportés.")
+        else:
+            account = Account.for_finance_staff(self.request.user).for_customer(self.customer)
+            sentences += describe_credit(account)
         if self.customer.organisation:
             recipients = describe_invoice_recipients(self.customer)
             sentences.append(f"Elle sera envoyée à {recipients}." if recipients else NO_ADDRESS)

@@ -130,6 +130,7 @@ def invoice_line(
         lines=[_build_invoice_line(signed)],
         reply_to=course.contact_email,
         vat_regime=vat_regime,
+        income_year=line.charter.year,
         in_background=bool(earlier),  # Its PDF and its e-mail must know the payments that are carried over.
         replaces=[old for old in earlier if old.is_cancelled and not old.replaced_by_id],
         user=user,
