@@ -6,12 +6,21 @@ person is erased: the mandates and presences then point to an anonymised person.
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db.models import Q, QuerySet
 
 from association.governance.meetings.personal_data import PROCESSING_PURPOSE
-from association.governance.models import Answer, Mandate, Meeting, OfficerDetails, Participant
+from association.governance.models import (
+    Answer,
+    DeclarationFile,
+    Mandate,
+    Meeting,
+    OfficerDetails,
+    Participant,
+)
+from association.governance.prefecture.changes import get_officer_mandates
 from cms.core.dated import ends_after_q, today
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
@@ -60,6 +69,17 @@ def get_subject_answers(subject: Subject) -> QuerySet[Answer]:
     return Answer.objects.filter(
         named | Q(deputy=person) | from_own_account | Q(pk__in=as_delegate.values("pk"))
     )
+
+
+def get_subject_declaration_files(subject: Subject) -> QuerySet[DeclarationFile]:
+    """Return the files for the préfecture that were issued while the person was an officer."""
+    condition = Q(pk__in=[])
+    for mandate in get_officer_mandates().filter(person=subject.person_id or 0):
+        condition |= Q(
+            issued_documents__issued_on__gte=mandate.start_on,
+            issued_documents__issued_on__lt=mandate.end_on or date.max,
+        )
+    return DeclarationFile.objects.filter(pk__in=DeclarationFile.objects.filter(condition).values("pk"))
 
 
 def get_represented_name(participant: Participant) -> str:
@@ -114,6 +134,27 @@ declare_table(
     erasure=Erasure.ANONYMISE,
     texts=("subject",),
     export_columns={"Date": "declared_on", "Objet": "subject"},
+)
+declare_table(
+    "governance.DeclarationFile",
+    "Dossiers pour la préfecture qui donnent la profession, la nationalité et le domicile de la personne",
+    purpose=PREFECTURE_PURPOSE,
+    retention="Cinq ans après leur dernière version",
+    erasure=Erasure.KEEP,
+    reason="Le dossier prouve ce que l’association a déclaré, comme la loi l’y oblige.",
+    rows=get_subject_declaration_files,
+    export_columns={"Dossier": str, "Déclaration": "declaration"},
+    is_confidential=True,
+)
+declare_retention(
+    "governance.declaration_files",
+    "Dossiers pour la préfecture, avec le domicile des dirigeants",
+    months=60,
+    minimum=12,
+    basis="Code civil, art. 2224 : cinq ans pour contester ce qui a été déclaré",
+    find_expired=lambda cutoff: DeclarationFile.objects.exclude(
+        pk__in=DeclarationFile.objects.filter(issued_documents__issued_on__gte=cutoff.date()).values("pk")
+    ),
 )
 declare_table(
     "governance.Participant",

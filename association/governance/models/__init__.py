@@ -30,7 +30,7 @@ from association.governance.meetings.models.participants import (
     Proxy,
     QuorumRecord,
 )
-from association.governance.prefecture.models import OfficerDetails, PrefectureDeclaration
+from association.governance.prefecture.models import DeclarationFile, OfficerDetails, PrefectureDeclaration
 from association.governance.register.models import GovernancePage, RegisterEntry
 from association.governance.votes.models import (
     Ballot,

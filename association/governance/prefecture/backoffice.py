@@ -6,7 +6,7 @@ from typing import Any
 from django import forms
 from django.db.models import Max, Model
 from django.forms import BaseForm
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
@@ -23,7 +23,7 @@ from association.governance.prefecture.changes import (
     get_supporting_decisions,
     summarise_changes,
 )
-from association.governance.prefecture.documents import render_declaration_pdf
+from association.governance.prefecture.document_kinds import PREFECTURE_FILE
 from association.governance.prefecture.officer_list import (
     DETAIL_FIELDS,
     ListedOfficer,
@@ -32,15 +32,16 @@ from association.governance.prefecture.officer_list import (
 from association.governance.prefecture.services import (
     DETAILS_REQUEST_KIND,
     can_request_details,
+    issue_declaration_file,
     record_declaration,
     request_officer_details,
     save_officer_details,
 )
 from cms.backoffice import dashboard
 from cms.backoffice.fields import DatePickerField
-from cms.backoffice.private_files import generated_file_response
+from cms.backoffice.issued_documents import build_issued_section
 from cms.backoffice.transitions import ActionView
-from cms.backoffice.uploaded_documents import DocumentField, FileForm, FileView, file_link
+from cms.backoffice.uploaded_documents import DocumentField, FileForm, FileView, document_response, file_link
 from cms.backoffice.views.base import PermissionCheckedMixin
 from cms.backoffice.views.inspection import Notice, RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
@@ -173,8 +174,9 @@ class DeclarationFileView(PermissionCheckedMixin, View):
     model = PrefectureDeclaration
     permission_required = "add"
 
-    def get(self, request):
-        return generated_file_response(render_declaration_pdf(), f"declaration-en-prefecture-{today()}.pdf")
+    def post(self, request: HttpRequest) -> FileResponse:
+        document = issue_declaration_file()
+        return document_response(document.file, f"declaration-en-prefecture-{document.issued_on}")
 
 
 class ReceiptView(FileView):
@@ -185,6 +187,14 @@ class DeclarationInspectView(RecordInspectView):
     def get_notices(self):
         text = "Dès réception du récépissé, cliquez sur « Modifier » pour le joindre."
         return [] if self.object.file else [Notice(text, tone="info")]
+
+    def get_sections(self) -> list:
+        files = self.object.declared_files.prefetch_related("issued_documents")
+        user = self.request.user
+        tables = [
+            build_issued_section(row, user, PREFECTURE_FILE, heading="Dossier déclaré") for row in files
+        ]
+        return [*super().get_sections(), *tables]
 
 
 class DeclarationViewSet(RecordViewSet):

@@ -1,5 +1,6 @@
 """The declarations made to the préfecture, and the personal details that they require."""
 
+from django.contrib.contenttypes.fields import GenericRelation
 from django.db import models
 from django.urls import reverse
 
@@ -29,6 +30,31 @@ class PrefectureDeclaration(models.Model):
 
     def get_backoffice_url(self) -> str:
         return reverse("prefecturedeclaration:inspect", args=[self.pk])
+
+
+class DeclarationFile(models.Model):
+    """The file that was downloaded for some changes. It exists before the declaration that will keep it."""
+
+    declaration = models.ForeignKey(
+        PrefectureDeclaration,
+        models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="declared_files",
+        verbose_name="déclaration",
+    )
+    #: The keys of the changes that it states, sorted.
+    change_keys = models.JSONField("changements", default=list, editable=False)
+    issued_documents = GenericRelation("documents.IssuedDocument")
+
+    class Meta:
+        verbose_name = "dossier pour la préfecture"
+        verbose_name_plural = "dossiers pour la préfecture"
+        ordering = ["id"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"Dossier n° {self.pk}"
 
 
 class OfficerDetails(models.Model):

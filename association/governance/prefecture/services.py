@@ -6,17 +6,22 @@ from django.core.files import File
 from django.db import transaction
 from django.db.models import QuerySet
 
-from association.governance.models import OfficerDetails, PrefectureDeclaration
+from association.governance.models import DeclarationFile, OfficerDetails, PrefectureDeclaration
 from association.governance.prefecture.changes import (
+    Change,
     describe_subject,
     get_officer_mandates,
     get_pending_changes,
 )
+from association.governance.prefecture.document_kinds import PREFECTURE_FILE
+from association.governance.prefecture.documents import get_declaration_data, render_declaration_pdf
 from association.governance.prefecture.officer_list import ListedOfficer, get_officers
 from association.people.models import Person, User
 from cms.core import audit
 from cms.core.dated import active_on_q, check_not_future, today
 from cms.core.errors import BusinessRuleError
+from cms.documents.models import IssuedDocument
+from cms.documents.services import add_version, issue_if_changed
 from cms.links.tokens import PersonalLink
 from cms.mail.services import queue_email
 
@@ -39,10 +44,21 @@ class OfficerDetailsLink(PersonalLink[Person]):
 
 
 @transaction.atomic
+def issue_declaration_file() -> IssuedDocument:
+    """Return the file of the pending changes, stored. It is a new version if it no longer says the same."""
+    changes = get_pending_changes()
+    keys = sorted(change.key for change in changes)
+    undeclared = DeclarationFile.objects.filter(declaration=None)
+    existing = next((row for row in undeclared if row.change_keys == keys), None)
+    record = existing or DeclarationFile.objects.create(change_keys=keys)
+    return issue_if_changed(kind=PREFECTURE_FILE, record=record, data=get_declaration_data(changes))
+
+
+@transaction.atomic
 def record_declaration(
     *, declared_on: date, file: File | None = None, user: User | None = None
 ) -> PrefectureDeclaration:
-    """Record that the pending changes up to a day were declared on that day.
+    """Record that the pending changes up to a day were declared on that day, and keep their file.
 
     A second declaration on the same day completes the first.
 
@@ -60,8 +76,31 @@ def record_declaration(
     declaration.change_keys = sorted({*declaration.change_keys, *(change.key for change in changes)})
     declaration.file = file or declaration.file
     declaration.save()
+    _keep_declared_files(declaration, changes)
     audit.record(declaration, "governance.record_declaration", user=user)
     return declaration
+
+
+def _keep_declared_files(declaration: PrefectureDeclaration, changes: list[Change]) -> None:
+    """Give a declaration the files that were downloaded for its changes, up to its day.
+
+    If there is none, one is made only for a declaration of today: the officers of another day are not known
+    with their addresses of then.
+    """
+    keys = set(declaration.change_keys)
+    downloaded = DeclarationFile.objects.filter(
+        declaration=None, issued_documents__issued_on__lte=declaration.declared_on
+    )
+    declared = [row.pk for row in downloaded if keys & set(row.change_keys) or keys == set(row.change_keys)]
+    if declared:
+        DeclarationFile.objects.filter(pk__in=declared).update(declaration=declaration)
+    elif changes and declaration.declared_on == today():
+        add_version(
+            kind=PREFECTURE_FILE,
+            record=declaration.declared_files.create(change_keys=sorted(change.key for change in changes)),
+            content=render_declaration_pdf(get_declaration_data(changes)),
+            reason="Établi à l’enregistrement de la déclaration : aucun dossier n’avait été téléchargé.",
+        )
 
 
 @transaction.atomic

@@ -1,7 +1,7 @@
 """PDF files of a decision: its extract, and the detailed result of a vote."""
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
+from dataclasses import asdict, replace
 from functools import partial
 from itertools import groupby
 
@@ -29,18 +29,26 @@ from association.governance.votes.result_wording import (
 from association.governance.votes.rules.decisions import BallotOutcome
 from cms.core.french import format_count, french_date
 from cms.documents import pdf
-from cms.documents.blocks import Block, BlockDocument, render_pdf
+from cms.documents.blocks import Block, BlockDocument
 
 
 def extract_pdf(resolution: Resolution, hidden: Collection[str] = ()) -> bytes:
-    """Render the extract of the minutes that covers one decision.
+    """Render the extract of the minutes that covers one decision, as a draft or for the public site.
 
     Args:
         hidden: Candidate names to redact.
     """
+    return render_extract_pdf(get_extract_data(resolution, hidden))
+
+
+def get_extract_data(resolution: Resolution, hidden: Collection[str] = ()) -> dict:
     meeting = resolution.item.meeting
     blocks = get_extract_blocks([resolution], hidden)
-    return render_pdf(BlockDocument(format_extract_title(meeting), meeting.title, blocks))
+    return asdict(BlockDocument(format_extract_title(meeting), meeting.title, blocks))
+
+
+def render_extract_pdf(data: dict) -> bytes:
+    return pdf.compile("cms/documents/blocks.typ", data)
 
 
 def format_extract_title(meeting: Meeting) -> str:

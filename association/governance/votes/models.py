@@ -2,6 +2,7 @@
 
 import uuid
 
+from django.contrib.contenttypes.fields import GenericRelation
 from django.db import models
 from django.db.models import Q
 from django.urls import reverse
@@ -63,6 +64,7 @@ class Resolution(models.Model):
     done_on = models.DateField("exécutée le", null=True, blank=True, editable=False)
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
+    issued_documents = GenericRelation("documents.IssuedDocument")
 
     objects = ResolutionQuerySet.as_manager()
 

@@ -21,9 +21,11 @@ from association.governance.prefecture.services import (
 )
 from association.membership.models import FoundingText
 from association.people.models import Profession
+from cms.backoffice.issued_documents import get_download_url
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
+from cms.documents.models import IssuedDocument
 from cms.site.pages.models import NetworkSettings
 from tests import factories
 from tests.association.governance.factories import (
@@ -35,6 +37,7 @@ from tests.association.governance.factories import (
     move_start_to_now,
 )
 from tests.cms.backoffice.helpers import get_edit_data, get_html
+from tests.cms.documents.pdf_parser import parse_pdf
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -109,11 +112,15 @@ def test_secretary_goes_from_task_to_receipt(secretary_client, treasurer):
     details = {"profession": "Médecin", "nationality": "Française", "home_address": "3 rue Haute, Albi"}
     secretary_client.post(reverse("prefecturedeclaration:officer", args=[person]), details)
     assert OfficerDetails.objects.values(*details).get() == details
-    assert secretary_client.get(reverse("prefecturedeclaration:pdf")).content.startswith(b"%PDF")
+    downloaded = secretary_client.post(reverse("prefecturedeclaration:pdf")).getvalue()
+    assert "3 rue Haute, Albi" in parse_pdf(downloaded).words
 
     secretary_client.post(url, {"declared_on": f"{today():%d/%m/%Y}"})
     assert "Déclaration en préfecture" not in get_html(secretary_client.get("/admin/"))
     declaration = PrefectureDeclaration.objects.get()
+    url = get_download_url(IssuedDocument.objects.get())
+    assert url in secretary_client.get(declaration.get_backoffice_url()).text
+    assert secretary_client.get(url).getvalue() == downloaded
     data = {"subject": declaration.subject, "file": SimpleUploadedFile("recu.pdf", b"%PDF-1.4 recu")}
     secretary_client.post(reverse("prefecturedeclaration:edit", args=[declaration.pk]), data)
     assert (

@@ -17,6 +17,7 @@ from association.governance.status_tones import (
 from association.governance.votes.backoffice import documents
 from association.governance.votes.backoffice.actions import RESOLUTION_ACTION_VIEWS
 from association.governance.votes.backoffice.election import PrepareElectionView
+from association.governance.votes.document_kinds import EXTRACT
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.result_wording import (
     describe_ballot_result,
@@ -34,6 +35,7 @@ from cms.backoffice.display import (
     link_to_record,
 )
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
+from cms.backoffice.issued_documents import build_issued_section
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
@@ -150,6 +152,7 @@ class ResolutionInspectView(RecordInspectView):
                 [("Séance", link_to_record(resolution.item.meeting)), ("Point", resolution.item.title)],
             ),
             self.build_fields_section("Suivi", ["owner", "due_on", "done_on"]),
+            build_issued_section(resolution, self.request.user, EXTRACT, heading="Extraits délivrés"),
         ]
 
     @staticmethod
@@ -274,6 +277,7 @@ class ResolutionViewSet(RecordViewSet):
         ("Échéance", "due_on"),
         ("Exécutée le", "done_on"),
     ]
+    extra_views = [("extrait/<int:pk>/", documents.DecisionExtractView, "extract")]
 
     def get_queryset(self, request):
         return super().get_queryset(request).prefetch_related("ballots", "candidates")
@@ -281,7 +285,6 @@ class ResolutionViewSet(RecordViewSet):
     def get_urlpatterns(self):
         return [
             *super().get_urlpatterns(),
-            path("extrait/<int:pk>/", documents.DecisionExtractView.as_view(), name="extract"),
             path("resultat/<int:pk>/feuille/", documents.ResultSheetPdfView.as_view(), name="result_sheet"),
             path("resultat/<int:pk>/donnees/", documents.ResultSheetJsonView.as_view(), name="data"),
         ]

@@ -1,11 +1,18 @@
 """Recording a declaration to the préfecture, and asking the officers for their details."""
 
+from datetime import timedelta
+
+import pytest
 from django.core.files.base import ContentFile
 
 from association.governance.models import OfficerDetails, PrefectureDeclaration
+from association.governance.personal_data import get_subject_declaration_files
 from association.governance.prefecture import services
 from association.governance.prefecture.changes import get_pending_changes
 from cms.core.dated import today
+from cms.documents import pdf
+from cms.documents.models import IssuedDocument
+from cms.privacy.subjects import Subject
 from tests import factories
 from tests.association.governance.factories import create_bodies
 from tests.association.governance.votes.scenes import (
@@ -16,6 +23,7 @@ from tests.association.governance.votes.scenes import (
     update,
 )
 from tests.association.row_factories import days_from_today
+from tests.clock import advance_clock
 from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
 
@@ -27,6 +35,51 @@ def director():
     """The mandate of Adam, who joined the board ten days ago."""
     create_bodies()
     return hold(create_seat("Adam"), create_named_person("Adam"), start_on=days_from_today(-10))
+
+
+@pytest.fixture(autouse=True)
+def _documents_are_not_typeset(monkeypatch):
+    monkeypatch.setattr(pdf, "compile_source", lambda path, data="", *args, **kwargs: data.encode())
+
+
+def get_declared_versions(declaration):
+    return [version for row in declaration.declared_files.all() for version in row.issued_documents.all()]
+
+
+def test_declaration_keeps_each_version_of_the_file_that_was_downloaded(director):
+    with record_effects() as effects:
+        first = services.issue_declaration_file()
+    assert (effects.actions, effects.emails) == ([], [])
+    advance_clock(timedelta(days=1))
+    assert services.issue_declaration_file() == first
+    services.save_officer_details(person=director.person, **DETAILS)
+    second = services.issue_declaration_file()
+    OfficerDetails.objects.update(home_address="Ailleurs")
+
+    declaration = services.record_declaration(declared_on=today())
+
+    assert get_declared_versions(declaration) == [first, second]
+    assert [text in second.read() for text in (b"3 rue Haute", b"remplace la version")] == [True, True]
+    assert services.issue_declaration_file().record.declaration is None
+
+
+def test_declaration_of_another_day_gets_no_file_that_was_made_since(director):
+    services.issue_declaration_file()
+
+    assert get_declared_versions(services.record_declaration(declared_on=days_from_today(-1))) == []
+
+    hold(create_seat("Blanc"), create_named_person("Blanc"), start_on=today())
+    (made,) = get_declared_versions(services.record_declaration(declared_on=today()))
+    assert ("enregistrement" in made.reason, b"Blanc" in made.read()) == (True, True)
+    assert IssuedDocument.objects.count() == 2
+
+
+def test_file_is_the_data_of_the_officers_that_it_lists(director):
+    former = hold(create_seat("Blanc"), factories.create_person(), start_on=director.start_on, end_on=today())
+    record = services.issue_declaration_file().record
+
+    assert list(get_subject_declaration_files(Subject(person_id=director.person_id))) == [record]
+    assert not get_subject_declaration_files(Subject(person_id=former.person_id))
 
 
 def test_declaration_covers_the_changes_up_to_its_day_and_is_completed_on_the_same_day(director):

@@ -199,6 +199,22 @@ def voting_codes(bounds):
     return make_participant_rows("governance.VotingCode", bounds)
 
 
+@case("governance.declaration_files", years=5)
+def declaration_files(bounds):
+    def make_file(*days):
+        row = create_row("governance.DeclarationFile")
+        for version, day in enumerate(days, start=1):
+            row.issued_documents.create(kind="governance.prefecture_file", version=version, issued_on=day)
+        return row
+
+    expired = make_file(bounds.expired_on)
+    return Case(
+        expired=[expired],
+        kept=[make_file(bounds.expired_on, bounds.kept_on)],
+        also_deleted=list(expired.issued_documents.all()),
+    )
+
+
 @case("governance.officer_details", months=12)
 def officer_details(bounds):
     def make_details(*last_days):
