@@ -4,11 +4,18 @@ from itertools import count
 
 import pytest
 
-from association.finance.services import files
+from association.finance.document_kinds import INVOICE
+from association.finance.services import chorus_pro, files
 
 
 @pytest.fixture
 def blank_invoices(monkeypatch):
     """Give each rendering of an invoice a few bytes of its own, where the PDF is not the subject."""
     ranks = count()
-    monkeypatch.setattr(files, "render_invoice", lambda invoice, variant: b"%%PDF-%d" % next(ranks))
+
+    def render(invoice, variant=None):
+        return b"%%PDF-%d" % next(ranks)
+
+    monkeypatch.setitem(vars(INVOICE), "render", render)
+    for module in (files, chorus_pro):
+        monkeypatch.setattr(module, "render_invoice", render)

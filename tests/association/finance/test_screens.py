@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from association.finance.backoffice.accounts import build_account_section
 from association.finance.rules import Source
+from association.finance.services.files import store_invoice_pdf
 from association.finance.services.invoices import Customer, issue_credit_note
 from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
@@ -61,8 +62,12 @@ def test_training_manager_cannot_reach_dues(staff_client):
     client = staff_client(Role.TRAINING_MANAGER)
     payment = pay(call, amount=10)
     urls = [reverse(f"invoice:{name}", args=[call.pk]) for name in ("inspect", "pdf", "perte")]
-    urls += [reverse(f"payment:{name}", args=[payment.pk]) for name in ("inspect", "receipt")]
+    urls.append(reverse("payment:inspect", args=[payment.pk]))
     assert {client.get(url).status_code for url in urls} == {404}
+    assert client.post(reverse("payment:receipt", args=[payment.pk])).status_code == 404
+    store_invoice_pdf(invoice=call)
+    refusal = client.get(reverse("issued_document", args=[call.issued_documents.get().pk]))
+    assert refusal.status_code == 302
 
 
 def test_payment_is_the_main_button_of_an_invoice_and_its_due_only_until_it_is_paid(staff_client):

@@ -18,7 +18,7 @@ def move_document_files(apps, schema_editor):
 
 
 def count_trainees(count):
-    return f"{count} stagiaires" if count > 1 else f"{count} stagiaire"
+    return f"{count} stagiaires" if count > 1 else f"{count} stagiaire"
 
 
 def get_clauses(conditions):

@@ -17,10 +17,20 @@ from association.people.models import User
 from cms.backoffice.module_settings import set_enabled_modules
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.modules import Module
+from cms.documents.kinds import issued_kinds
+from cms.documents.models import IssuedDocument
 from cms.ops.backup import safety_copy
 from cms.ops.backup.services import check_archive, list_archives
 from tests.cms.ops.installation import contents, sql_dumps
 from tests.cms.ops.installation.releases import RELEASED_DIR
+
+ISSUED_FILE_COLUMNS = {
+    "billing_billingdocument": "file",
+    "charter_fundingcharter": "document",
+    "finance_invoicefile": "file",
+    "observatory_edition": "file",
+    "registration_certificate": "file",
+}
 
 
 def get_path(version: str) -> Path:
@@ -41,7 +51,9 @@ def freeze(version: str) -> None:
 def check_upgrade(version: str, report_path: str, *labels: str) -> None:
     """Load a frozen database and upgrade it, report its schema and some rows, then open its pages."""
     sql_dumps.load(lzma.decompress(get_path(version).read_bytes()).decode())
+    former_files = list_issued_files()
     call_command("prepare")
+    check_issued_documents(former_files)
     (copy,) = list_archives(safety_copy.get_folder())
     check_archive(archive=copy)
     for model in apps.get_models():
@@ -51,6 +63,29 @@ def check_upgrade(version: str, report_path: str, *labels: str) -> None:
     report = {"definitions": contents.list_definitions(), "rows": contents.list_rows(labels)}
     Path(report_path).write_text(json.dumps(report))
     check_pages()
+
+
+def list_issued_files() -> set[str]:
+    """Return the names of the files that the tables of a former release kept of what it issued."""
+    names = set()
+    with connection.cursor() as cursor:
+        for table in ISSUED_FILE_COLUMNS.keys() & connection.introspection.table_names():
+            cursor.execute(f"SELECT * FROM {table}")
+            columns = [column[0] for column in cursor.description]
+            rows = [dict(zip(columns, row, strict=True)) for row in cursor.fetchall()]
+            names |= {row.get(ISSUED_FILE_COLUMNS[table]) for row in rows}
+    return names - {None, ""}
+
+
+def check_issued_documents(former_files: set[str]) -> None:
+    """Check that every former file is still that of its record, and that the missing ones were stored."""
+    assert former_files
+    documents = IssuedDocument.objects.all()
+    assert former_files <= {document.file.name for document in documents}
+    assert all(document.record and document.label for document in documents)
+    for kind in issued_kinds.values():
+        if kind.find_records:
+            assert not kind.find_records().exclude(issued_documents__kind=kind.code), kind.code
 
 
 def check_pages() -> None:

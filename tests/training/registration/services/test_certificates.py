@@ -109,10 +109,10 @@ def test_code_finds_only_its_unaltered_certificate_while_the_holder_is_on_file(l
     assert [certificates.find_certificate(code) for code in codes] == [valid, None, None, None, None]
 
 
-def test_email_stores_a_certificate_only_once_somebody_signs_it(lesson):
+def test_email_stores_a_certificate_and_a_signed_one_once_somebody_signs(lesson):
     certificate = certify(lesson, "Aubry")
     certificates.send_correction_later.enqueue(certificate.registration_id, "1")
-    assert not reload(certificate).file
+    assert [row.kind for row in certificate.issued_documents.all()] == ["registration.unsigned_certificate"]
     TrainingProvider.objects.update(signatory="Léa Roux")
     certificates.send_correction_later.enqueue(certificate.registration_id, "2")
-    assert reload(certificate).file
+    assert certificate.issued_documents.filter(kind="registration.certificate").exists()
