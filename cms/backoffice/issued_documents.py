@@ -28,7 +28,7 @@ def download_issued_document(request: HttpRequest, pk: int) -> FileResponse:
 
 def download_button(label: str, url: str) -> str:
     """Return the button of a document that is issued on request. It posts, because the document is stored."""
-    context = {"label": label, "url": url, "class": "button button-small button-secondary"}
+    context = {"label": label, "url": url, "button_class": "button button-small button-secondary"}
     return render_to_string("components/download_button.html", context, current_request.get())
 
 
