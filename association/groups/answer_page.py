@@ -59,7 +59,7 @@ class InvitationAnswerView(PersonalLinkMixin, ConcurrentEditsMixin, FormView):
         is_member = meeting.group.roles.active().excluding_guests().filter(person=person).exists()
         documents = meeting.documents.all() if is_member else ()
         minutes_path = ""
-        if is_member and meeting.minutes:
+        if is_member and meeting.has_minutes:
             minutes_path = GroupFileLink(meeting.group, person, meeting).path
         return super().get_context_data(**kwargs) | {
             "meeting": meeting,

@@ -30,6 +30,7 @@ MEETING_ACTION_LABELS = {
     "groups.decisions": "Décisions enregistrées",
     "groups.summary": "Compte rendu rédigé",
     "groups.publish_minutes": "Compte rendu publié",
+    "groups.delete_former_minutes": "Ancienne version du compte rendu supprimée",
 }
 WORK_ACTION_LABELS = {
     "groups.add_document": "Document déposé",

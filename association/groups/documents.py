@@ -8,6 +8,7 @@ from association.groups.models import Action, GroupMeeting, Invitee
 from association.groups.rules.meetings import split_agenda
 from association.meetings.schedule import format_long_date, format_meeting_place, format_meeting_time
 from cms.core.french import format_count
+from cms.documents import pdf
 
 Presence = Invitee.Presence
 #: The (presence, heading) pairs, in the order in which the minutes list them.
@@ -64,6 +65,11 @@ def build_minutes_data(
         "decisions": decisions,
         "actions": actions,
     }
+
+
+def render_minutes_pdf(data: dict) -> bytes:
+    """Render the result of `build_minutes_data()`."""
+    return pdf.compile("association/groups/documents/minutes.typ", data)
 
 
 def format_due_date(action: Action) -> str:

@@ -47,6 +47,8 @@ class GroupFileLink(PersonalLink[WorkingGroup]):
 
     def is_valid(self) -> bool:
         is_minutes, pk = self.data
-        records = self.target.meetings.exclude(minutes="") if is_minutes else self.target.documents.all()
+        records = (
+            self.target.meetings.exclude(minutes_version=0) if is_minutes else self.target.documents.all()
+        )
         self.record = records.filter(pk=pk).first()
         return self.record is not None

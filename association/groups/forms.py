@@ -80,6 +80,7 @@ class EditMeetingForm(MeetingForm):
         self.initial = self.get_initial_for(meeting)
         if meeting.state == GroupMeeting.State.DRAFT:
             del self.fields["notify"]
+            del self.fields["deletes_former"]
 
     def clean(self) -> dict[str, Any]:
         """Open an on-site draft to remote attendance when it gains a video link."""
@@ -298,6 +299,12 @@ class PublishMinutesForm(HeldMeetingForm):
         required=False,
         help_text="Ils recevront un e-mail demain matin. Dans tous les cas, le lien déjà envoyé ouvre la "
         "nouvelle version.",
+    )
+    deletes_former = forms.BooleanField(
+        label="Supprimer définitivement les versions précédentes",
+        required=False,
+        help_text="Si elles contiennent une information à retirer, comme le nom d’un patient. Sinon, seule "
+        "l’équipe du réseau peut encore les lire.",
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:

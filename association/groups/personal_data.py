@@ -53,7 +53,7 @@ def get_subject_meetings(subject: Subject) -> QuerySet[GroupMeeting]:
     if subject.person_id and subject.include_mentions:
         invited_to = Invitee.objects.filter(person=subject.person_id).values("meeting")
         in_charge = Action.objects.filter(owner=subject.person_id).values("meeting")
-        condition |= (Q(pk__in=invited_to) | Q(pk__in=in_charge)) & ~Q(minutes="")
+        condition |= (Q(pk__in=invited_to) | Q(pk__in=in_charge)) & Q(minutes_version__gt=0)
     return GroupMeeting.objects.filter(condition)
 
 

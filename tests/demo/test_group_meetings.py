@@ -42,10 +42,15 @@ class TestGroupMeetings(DemoTestCase):
         assert not Message.objects.filter(kind__startswith="groups").exists()
 
     def test_minutes_exist_and_are_labelled_as_invented(self):
-        with GroupMeeting.objects.filter(minutes_version=1).earliest("starts_at").minutes.open() as file:
+        with (
+            GroupMeeting.objects.filter(minutes_version=1)
+            .earliest("starts_at")
+            .issued_documents.get()
+            .file.open() as file
+        ):
             assert "ce compte rendu est inventé" in parse_pdf(file.read()).words
         last = GroupMeeting.objects.filter(group__code="thorax", state="held").latest("starts_at")
-        assert not last.minutes, "one waits for its minutes"
+        assert not last.has_minutes, "one waits for its minutes"
 
     def test_meeting_generation_is_deterministic(self):
         first = snapshot_meetings()

@@ -247,6 +247,9 @@ VALUES = (
         ("/admin/groupmeeting/convoquer/", "pk"): lambda: get_meeting("draft").pk,
         ("/admin/groupmeeting/emarger/", "pk"): lambda: get_meeting("held").pk,
         ("/admin/groupmeeting/publier/", "pk"): lambda: get_meeting("held").pk,
+        ("/admin/groupmeeting/anciennes-versions/", "pk"): lambda: (
+            GroupMeeting.objects.get(minutes_version=2).pk
+        ),
         ("/admin/group/demandes/", "pk"): lambda: get_first_pk("groups.JoinRequest"),
         ("/espace/groupes/<slug:slug>/animer/demandes/", "pk"): lambda: get_first_pk("groups.JoinRequest"),
         ("/rejoindre-un-groupe/", "slug"): lambda: get_active_group().slug,

@@ -18,5 +18,6 @@ Nobody is e-mailed about their own action. People are told when somebody acts fo
 check them in, even if they had accepted: staff could forge that acceptance by briefly holding the seat.
 
 The minutes let a reader recompute each vote. Once signed or approved, they are their stored file, so that new
-wording cannot change them. A correction moves that file to `ReplacedMinutes`.
+wording cannot change them. Each signed version is an issued document, and `ReplacedMinutes` says why it was
+corrected.
 """

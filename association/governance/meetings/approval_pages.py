@@ -29,11 +29,12 @@ READABLE_AUDIENCES = (AgendaItem.Audience.EVERYONE, AgendaItem.Audience.BODY)
 
 def minutes_response(meeting: Meeting) -> HttpResponseBase:
     """Return the download of the minutes, which are marked as a draft until they are signed or approved."""
-    if not meeting.minutes:
+    file = meeting.minutes
+    if not file:
         raise Http404
     name = f"proces-verbal-{meeting.body.slug}-{meeting.day:%Y-%m-%d}"
     if meeting.minutes_approved_on or meeting.signed_hash:
-        return document_response(meeting.minutes, name)
+        return document_response(file, name)
     return generated_file_response(render_minutes_pdf(meeting, draft=True), f"projet-de-{name}.pdf")
 
 

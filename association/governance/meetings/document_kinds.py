@@ -3,6 +3,8 @@
 from django.db.models import QuerySet
 
 from association.governance.meetings.convocation_letter import render_convocation_pdf
+from association.governance.meetings.minutes_document import render_minutes_pdf
+from association.governance.meetings.models.meetings import MINUTES_KIND
 from association.governance.models import Meeting
 from cms.documents.kinds import declare_issued, has_permission
 
@@ -22,3 +24,4 @@ CONVOCATION = declare_issued(
     can_read=can_read_meeting,
     find_records=get_meetings_convened_by_letter,
 )
+MINUTES = declare_issued(MINUTES_KIND, "Procès-verbal", render=render_minutes_pdf, can_read=can_read_meeting)

@@ -57,9 +57,8 @@ def get_subject_meetings(subject: Subject) -> QuerySet[Meeting]:
     convened = Participant.objects.filter(person=subject.person_id or 0).values(
         "meeting"
     )  # The minutes also list absentees.
-    in_minutes = (Q(pk__in=attended) | Q(pk__in=convened) | Q(president=subject.person_id or 0)) & ~Q(
-        minutes=""
-    )
+    took_part = Q(pk__in=attended) | Q(pk__in=convened) | Q(president=subject.person_id or 0)
+    in_minutes = took_part & Q(state__in=(Meeting.State.DRAFTED, Meeting.State.APPROVED))
     return Meeting.objects.filter(
         in_minutes | Q(created_by=subject.user_id or 0) | Q(pk__in=named.values("pk"))
     )
@@ -81,7 +80,7 @@ declare_table(
         "Qualité du signataire": "signer_office",
         "Convoquée hors du site": "outside_convocation",
         "Changements depuis la convocation": "later_changes",
-        "Procès-verbal": "minutes",
+        "Procès-verbal": lambda row: f"Version {row.minutes_version}" if row.has_minutes else "",
         "Motif d’annulation": "cancellation_reason",
     },
 )

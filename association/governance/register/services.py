@@ -19,6 +19,7 @@ from association.governance.register.rules import (
     find_first_chain_failure,
     get_next_minutes_number,
 )
+from cms.documents.archives import read_file
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -95,7 +96,7 @@ def get_meeting_decisions(meeting: Meeting) -> QuerySet[Resolution]:
 
 def verify_register(body: Body) -> ChainFailure | None:
     """Verify a body's seals, minutes files and displayed decisions, and return the first failure or None."""
-    entries = body.register.select_related("meeting", "body").order_by("position")
+    entries = _get_entries(body)
     failure = find_first_chain_failure(_load_chain_entry(entry) for entry in entries)
     if failure:
         return failure
@@ -110,7 +111,7 @@ def verify_register(body: Body) -> ChainFailure | None:
 def export_register(body: Body) -> bytes:
     """Return a body's register as a ZIP file of the index and the minutes, to be stored elsewhere."""
     content = BytesIO()
-    rows = body.register.select_related("meeting", "body").order_by("position")
+    rows = _get_entries(body)
     with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:
         index = []
         for row in rows:
@@ -142,9 +143,14 @@ def verify_copy(content: BinaryIO) -> ChainFailure | None:
 
 
 def _load_chain_entry(row: RegisterEntry) -> ChainEntry:
+    file = row.meeting.minutes
     try:
-        with row.meeting.minutes.open("rb") as file:
-            content = file.read()
-    except FileNotFoundError, ValueError:  # The file is missing from the storage, or the field is empty.
+        content = read_file(file) if file else None
+    except FileNotFoundError:
         content = None
     return ChainEntry(str(row), row.position, row.record, row.seal, content)
+
+
+def _get_entries(body: Body) -> QuerySet[RegisterEntry]:
+    entries = body.register.select_related("meeting", "body").prefetch_related("meeting__issued_documents")
+    return entries.order_by("position")

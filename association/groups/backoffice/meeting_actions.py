@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.db.models import Model
@@ -23,7 +23,12 @@ from association.groups.models import GroupMeeting, WorkingGroup
 from association.groups.rules.meetings import GroupMeetingAction
 from association.groups.services import meetings, recipients
 from association.groups.services.attendance import take_attendance
-from association.groups.services.minutes import publish_minutes
+from association.groups.services.minutes import (
+    check_has_former_minutes,
+    delete_former_minutes,
+    get_former_minutes,
+    publish_minutes,
+)
 from association.meetings.backoffice import (
     Addressee,
     BaseCancelView,
@@ -327,6 +332,37 @@ class PublishMinutesView(HeldMeetingView):
         ]
 
 
+class FormerMinutesForm(forms.Form):
+    versions = forms.TypedMultipleChoiceField(
+        label="Versions à supprimer", coerce=int, widget=forms.CheckboxSelectMultiple
+    )
+
+    def __init__(self, *args: Any, meeting: GroupMeeting, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        choices = [(document.version, str(document)) for document in get_former_minutes(meeting)]
+        cast(forms.ChoiceField, self.fields["versions"]).choices = choices
+
+
+class DeleteFormerMinutesView(TransitionView):
+    slug = "anciennes-versions"
+    label = "Supprimer une ancienne version"
+    icon = "bin"
+    guard = staticmethod(check_has_former_minutes)
+    service = staticmethod(delete_former_minutes)
+    service_argument = "meeting"
+    form_class = FormerMinutesForm
+    is_destructive = True
+    success_message = "la suppression est faite."
+    consequences = [
+        "Supprimez une version du compte rendu si elle contient une information à retirer, comme le nom d’un "
+        "patient.",
+        "Le fichier est supprimé définitivement, sans passer par la corbeille.",
+    ]
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"meeting": self.object}
+
+
 MEETING_ACTION_VIEWS = (
     ConveneMeetingView,
     RecordAttendanceView,
@@ -337,5 +373,6 @@ MEETING_ACTION_VIEWS = (
     RemoveGuestView,
     RecordAnswersView,
     RemindInviteesView,
+    DeleteFormerMinutesView,
     CancelMeetingView,
 )

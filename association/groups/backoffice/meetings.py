@@ -18,6 +18,7 @@ from wagtail.admin.widgets.button import HeaderButton
 
 from association.groups.backoffice.meeting_actions import MEETING_ACTION_VIEWS, PlanMeetingView
 from association.groups.backoffice.writing import WriteToInviteesView
+from association.groups.document_kinds import GROUP_MINUTES
 from association.groups.documents import format_attendance
 from association.groups.models import Decision, GroupMeeting, Invitee, WorkingGroup
 from association.groups.permissions import can_view_meeting_details
@@ -26,6 +27,7 @@ from association.meetings.schedule import format_meeting_place, format_meeting_t
 from cms.backoffice import dashboard, overview
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, tone_by
 from cms.backoffice.filters import CHECKBOXES, DateFilter, RelatedRecordsFilter
+from cms.backoffice.issued_documents import build_issued_section
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 
@@ -150,7 +152,7 @@ class MeetingInspectView(RecordInspectView):
         sections = [self.build_fields_section("Réunion", fields), FieldsSection("Totaux", self.totals())]
         return [*sections, *self.get_restricted_sections()] if self.can_view_details else sections
 
-    def get_restricted_sections(self) -> list[TableSection | FieldsSection]:
+    def get_restricted_sections(self) -> list[TableSection | FieldsSection | None]:
         """Return the sections that not all staff may see: attendees, decisions and minutes."""
         meeting = self.object
         return [
@@ -163,6 +165,9 @@ class MeetingInspectView(RecordInspectView):
             ),
             self.build_fields_section(
                 "Compte rendu", ["summary", "minutes_published_at", ("Version", format_version_number)]
+            ),
+            build_issued_section(
+                meeting, self.request.user, GROUP_MINUTES, heading="Versions du compte rendu"
             ),
         ]
 
@@ -259,7 +264,7 @@ class MeetingViewSet(RecordViewSet):
     ]
 
     def get_queryset(self, request):
-        meetings = GroupMeeting.objects.select_related("group")
+        meetings = GroupMeeting.objects.select_related("group").prefetch_related("issued_documents")
         return meetings.annotate(
             number_invited=count_meeting_rows(invited_at__isnull=False),
             number_coming=count_meeting_rows(answer__in=[Invitee.Answer.ON_SITE, Invitee.Answer.REMOTE]),

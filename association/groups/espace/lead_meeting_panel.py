@@ -61,7 +61,7 @@ class LeadMeetingPanel:
     @property
     def has_minutes_to_write(self) -> bool:
         """Whether the last meeting lacks up-to-date minutes, and is more recent than the next one is near."""
-        if self.last is None or (self.last.minutes and not self.last.has_outdated_minutes):
+        if self.last is None or (self.last.has_minutes and not self.last.has_outdated_minutes):
             return False
         return self.next is None or self.at - self.last.starts_at < self.next.starts_at - self.at
 

@@ -260,6 +260,7 @@ class PublishMinutesView(BaseMinutesView):
                 upload=upload,
                 correction=data.get("correction", ""),
                 notify=data.get("notify", False),
+                deletes_former=data.get("deletes_former", False),
                 user=self.request.user,
             )
         if self.form.has_shown_draft():

@@ -3,6 +3,7 @@
 from typing import Self
 
 from django.conf import settings
+from django.contrib.contenttypes.fields import GenericRelation
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
@@ -39,9 +40,6 @@ class GroupMeeting(BaseMeeting):
     summary = models.TextField(
         "compte rendu", blank=True, help_text="Résumé des débats. N’indiquez aucune donnée de patient."
     )
-    minutes = models.FileField(
-        "compte rendu publié", upload_to="minutes/", storage=private_storage, blank=True, editable=False
-    )
     #: The file that a lead saved without publishing it, under its own name. No URL serves it.
     draft_minutes = models.FileField(
         "compte rendu non publié",
@@ -54,6 +52,7 @@ class GroupMeeting(BaseMeeting):
     minutes_published_at = models.DateTimeField(
         "compte rendu publié le", null=True, blank=True, editable=False
     )
+    #: The version of the last issued document, which lists read here. It is 0 until one is published.
     minutes_version = models.PositiveSmallIntegerField("version", default=0, editable=False)
     #: True when the content (attendance, decisions…) has changed since the minutes were published, so that a
     #: corrected version is needed.
@@ -65,6 +64,7 @@ class GroupMeeting(BaseMeeting):
         "version annoncée publiée le", null=True, blank=True, editable=False
     )
     created_at = models.DateTimeField("créée le", auto_now_add=True)
+    issued_documents = GenericRelation("documents.IssuedDocument")
 
     objects = GroupMeetingQuerySet.as_manager()
 
@@ -115,7 +115,11 @@ class GroupMeeting(BaseMeeting):
 
     @property
     def is_awaiting_minutes(self) -> bool:
-        return self.state == self.State.HELD and not self.minutes
+        return self.state == self.State.HELD and not self.has_minutes
+
+    @property
+    def has_minutes(self) -> bool:
+        return self.minutes_version > 0
 
 
 class Invitee(models.Model):

@@ -4,17 +4,17 @@ from dataclasses import dataclass
 from datetime import date, time, timedelta
 from itertools import cycle
 
-from django.core.files.base import ContentFile
 from django.db.models import Prefetch, prefetch_related_objects
 from django.utils import timezone
 
-from association.groups.documents import MINUTES_PREFETCHES, build_minutes_data
+from association.groups.document_kinds import GROUP_MINUTES
+from association.groups.documents import MINUTES_PREFETCHES, build_minutes_data, render_minutes_pdf
 from association.groups.models import Decision, GroupMeeting, GroupRole, Invitee, StatusPeriod, WorkingGroup
 from association.groups.rules.meetings import get_main_role
 from association.meetings.models import DatePoll
 from association.meetings.schedule import make_datetime_range
 from association.people.models import Affiliation
-from cms.documents import pdf
+from cms.documents.services import add_version
 from demo.association.groups.meeting_texts import AGENDA, DECISIONS, INVENTED, SEASONS, SUMMARY
 from demo.size import is_full_size
 from demo.utils.dates import get_working_day, local_datetime
@@ -218,8 +218,6 @@ def _iter_decisions(meeting):
 def _publish(meetings):
     prefetch_related_objects(meetings, *MINUTES_PREFETCHES)
     for meeting in meetings:
-        content = ContentFile(
-            pdf.compile("association/groups/documents/minutes.typ", build_minutes_data(meeting))
-        )
-        meeting.minutes.save(f"reunion-{meeting.pk}-v1.pdf", content, save=False)
-    GroupMeeting.objects.bulk_update(meetings, ["minutes"])
+        content = render_minutes_pdf(build_minutes_data(meeting))
+        published_on = timezone.localdate(meeting.minutes_published_at)
+        add_version(kind=GROUP_MINUTES, record=meeting, content=content, issued_on=published_on)

@@ -137,7 +137,7 @@ def test_menu_entry_is_for_representatives_invited_guests_and_whoever_had_a_mand
 
 def test_guest_reads_public_items_only_and_nobody_reads_confidential_ones_beforehand():
     anne = create_person_with_account()
-    meeting = row_factories.create_meeting(minutes="minutes.pdf", minutes_sent_at=timezone.now())
+    meeting = row_factories.create_meeting(pending_minutes="minutes.pdf", minutes_sent_at=timezone.now())
     documents = {}
     texts = {}
     for audience in AgendaItem.Audience:

@@ -75,6 +75,6 @@ def make_join_decision_link():
 
 def make_minutes_link():
     """Return the link to the first published minutes, for a member of their group."""
-    meeting = GroupMeeting.objects.exclude(minutes="").earliest("pk")
+    meeting = GroupMeeting.objects.exclude(minutes_version=0).earliest("pk")
     role = meeting.group.roles.active().excluding_guests().earliest("pk")
     return GroupFileLink(meeting.group, role.person, meeting)

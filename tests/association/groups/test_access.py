@@ -99,7 +99,7 @@ def test_files_are_for_members_and_the_coordination_team_and_minutes_also_for_gu
     thorax = create_group()
     document = thorax.documents.create(title="Note", file="groups/note.pdf")
     thorax.documents.create(title="Retirée", file="groups/note.pdf", removed_at=noon_in_days(-1))
-    minutes = create_meeting(thorax, days_from_today(-5), minutes="groups/minutes.pdf")
+    minutes = create_meeting(thorax, days_from_today(-5), minutes_version=1)
     create_meeting(thorax, days_from_today(-4))
     coordinator = create_staff_user(roles.Role.MEMBERSHIP_ADMINISTRATOR)
     assert (
@@ -218,7 +218,7 @@ def test_lead_finds_only_verified_staff_of_a_member_by_an_exact_identifier_that_
 
 def test_invitation_link_gives_the_published_minutes_to_members_only(client):
     thorax = create_group()
-    held = create_meeting(thorax, days_from_today(0), minutes="groups/minutes.pdf")
+    held = create_meeting(thorax, days_from_today(0), minutes_version=1)
     for kind in (Role.MEMBER, Role.GUEST):
         invitation = create_invitee(
             held, create_role(thorax, create_person_with_account(), kind).person, role=kind

@@ -250,13 +250,13 @@ def test_file_saved_as_a_draft_is_published_later_unless_unticked(lead_client, w
     )
     page = post_action(lead_client, meeting, "decisions", keeps_draft="on", **recorded("b"))
     assert re.search(r"Déjà joint, non publié\s: cr-mars", page.text)
-    assert not GroupMeeting.objects.get().minutes
+    assert not GroupMeeting.objects.get().has_minutes
 
     assert 'name="initial-keeps_draft"' in page.text
     box = {"keeps_draft": keeps_draft, "initial-keeps_draft": True}
     post_action(lead_client, meeting, "compte-rendu", follow=False, **box, **recorded("c"))
     meeting.refresh_from_db()
-    with meeting.minutes.open() as published:
+    with meeting.issued_documents.last().file.open() as published:
         assert (published.read() == DOCX) == keeps_draft
     assert not meeting.draft_minutes
 

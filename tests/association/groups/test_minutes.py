@@ -25,8 +25,7 @@ pytestmark = pytest.mark.django_db
 
 def words(meeting):
     meeting.refresh_from_db()
-    with meeting.minutes.open() as file:
-        return parse_pdf(file.read())
+    return parse_pdf(meeting.issued_documents.last().read())
 
 
 def test_minutes_contain_attendance_summary_decisions_and_actions():
@@ -69,12 +68,10 @@ def meeting():
     return create_held_meeting("Durand")
 
 
-def test_correction_requires_description_and_replaces_previous_file(
-    meeting, django_capture_on_commit_callbacks
-):
+def test_correction_requires_description_and_keeps_previous_file(meeting, django_capture_on_commit_callbacks):
     publish_minutes(meeting=meeting)
     meeting.refresh_from_db()
-    first = meeting.minutes.name
+    first = meeting.issued_documents.get().read()
     with pytest.raises(BusinessRuleError, match="indiquez l’objet de la correction"):
         publish_minutes(meeting=meeting, correction=" ")
     with django_capture_on_commit_callbacks(execute=True):
@@ -83,8 +80,7 @@ def test_correction_requires_description_and_replaces_previous_file(
     assert meeting.minutes_version == 2
     assert "Version 2" in pdf.words
     assert "Correction : Le Dr Durand était à distance." in pdf.words
-    assert not meeting.minutes.storage.exists(first)
-    assert meeting.minutes.storage.exists(meeting.minutes.name)
+    assert meeting.issued_documents.get(version=1).read() == first
     assert AuditEntry.objects.for_instance(meeting).filter(action="groups.publish_minutes").count() == 2
 
 
@@ -162,8 +158,8 @@ def test_draft_meeting_rejects_decisions_and_summary():
 def test_minutes_are_in_private_storage(meeting, settings):
     publish_minutes(meeting=meeting)
     meeting.refresh_from_db()
-    assert str(settings.MEDIA_ROOT) not in meeting.minutes.path
-    assert meeting.minutes.path.startswith(str(settings.PRIVATE_DIR))
+    assert str(settings.MEDIA_ROOT) not in meeting.issued_documents.get().file.path
+    assert meeting.issued_documents.get().file.path.startswith(str(settings.PRIVATE_DIR))
 
 
 def test_pdf_renders_outside_transaction_and_detects_concurrent_edit(monkeypatch):

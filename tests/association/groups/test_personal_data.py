@@ -20,7 +20,9 @@ def test_meeting_concerns_its_creator_and_those_whom_its_texts_or_published_minu
     anne = factories.create_person(user=factories.UserFactory())
     created = create_meeting(group, in_days(-1), created_by=anne.user)
     naming = create_meeting(group, in_days(-1), agenda="Exposé d’Anne Zola")
-    attended, in_charge, of_another = (create_meeting(group, in_days(-1), minutes="a.pdf") for _ in range(3))
+    attended, in_charge, of_another = (
+        create_meeting(group, in_days(-1), minutes_version=1) for _ in range(3)
+    )
     create_invitee(attended, anne)
     create_invitee(create_meeting(group, in_days(-1)), anne)
     group.actions.create(text="Relire", meeting=in_charge, owner=anne)

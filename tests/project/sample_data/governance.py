@@ -120,7 +120,7 @@ def create_meeting(body, state):
     if state == State.CONVENED:
         build_document_bundles.call()
     if over:
-        new_meeting.minutes.save("pv.pdf", ContentFile(b"%PDF-1.4 " + IN_CAMERA.encode()))
+        new_meeting.pending_minutes.save("pv.pdf", ContentFile(b"%PDF-1.4 " + IN_CAMERA.encode()))
     return new_meeting
 
 

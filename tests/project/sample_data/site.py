@@ -31,6 +31,7 @@ from association.correspondence.services import store_files
 from association.custom_fields.models import CustomField
 from association.governance.models import GovernancePage
 from association.groups import models as groups
+from association.groups.document_kinds import GROUP_MINUTES
 from association.groups.services.attendance import take_attendance
 from association.groups.services.decisions import save_summary
 from association.groups.services.meetings import convene
@@ -49,6 +50,7 @@ from association.people.services.staff import grant_role
 from association.privacy.models import ErasureRequest, Purge
 from cms.backoffice.roles import Role, sync_roles
 from cms.backoffice.trash.services import copy_to_trash
+from cms.documents.services import add_version
 from cms.imports.models import ImportBatch, ImportRow
 from cms.mail.models import Message, State
 from cms.mail.services import AttachmentFile, queue_raw_email
@@ -422,8 +424,9 @@ def create_group_workspace():
         group, factories.create_person(last_name=f"{CANARY} animatrice"), "lead"
     )
     group.join_requests.create(last_name="Volontaire", email="volontaire@exemple.invalid", state="pending")
-    meeting = factories.create_group_meeting(group, title=f"{CANARY} réunion")
-    meeting.minutes.save("compte-rendu.pdf", ContentFile(b"%PDF-1.4 " + CANARY.encode()))
+    meeting = factories.create_group_meeting(group, title=f"{CANARY} réunion", minutes_version=2)
+    for _ in range(2):
+        add_version(kind=GROUP_MINUTES, record=meeting, content=b"%PDF-1.4 " + CANARY.encode())
     document = group.documents.create(title=f"{CANARY} document")
     document.file.save("document.pdf", ContentFile(b"%PDF-1.4 " + CANARY.encode()))
     group.actions.create(text=f"{CANARY} action", owner=lead.person, due_on=date(2030, 1, 1))

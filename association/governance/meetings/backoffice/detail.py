@@ -124,7 +124,7 @@ class MeetingInspectView(RecordInspectView):
     @property
     def header_buttons(self):
         meeting = self.object
-        if meeting.minutes:
+        if meeting.has_minutes:
             downloads = (
                 ("Télécharger le procès-verbal", "minutes"),
                 ("Procès-verbal en Word", "minutes_in_word"),
@@ -317,7 +317,7 @@ def _get_convocation_date(meeting: Meeting) -> date | None:
 def _render_replaced_minutes(meeting: Meeting) -> str:
     """Return HTML links to the signed files that were replaced, with the date and the reason."""
     url = reverse("meeting:minutes", args=[meeting.pk])
-    rows = meeting.replaced_minutes.all() if meeting.minutes else []
+    rows = meeting.replaced_minutes.all() if meeting.has_minutes else []
     return format_html_join(
         mark_safe("<br>"),
         '<a href="{}?remplace={}">{}</a>, jusqu’au {} : {}',

@@ -5,7 +5,7 @@ from django.shortcuts import get_object_or_404
 from django.utils.text import slugify
 from django.views.generic import View
 
-from association.governance.meetings.document_kinds import CONVOCATION
+from association.governance.meetings.document_kinds import CONVOCATION, MINUTES
 from association.governance.meetings.minutes_document import render_minutes_docx, render_minutes_pdf
 from association.governance.meetings.rules.meetings import MeetingState
 from association.governance.meetings.services.minutes import check_minutes_unsigned
@@ -43,14 +43,14 @@ class MinutesDownloadView(BaseMeetingFileView):
         meeting = get_object_or_404(rows, pk=pk)
         if "remplace" in request.GET:
             former = get_object_or_404(meeting.replaced_minutes, pk=parse_pk(request.GET["remplace"]))
-            return document_response(former.file, f"proces-verbal-{pk}-version-{former.version}-remplace")
-        if not meeting.minutes:
+            document = get_object_or_404(meeting.issued_documents, kind=MINUTES.code, version=former.version)
+            return document_response(document.file, f"proces-verbal-{pk}-version-{former.version}-remplace")
+        file = meeting.minutes
+        if not file:
             return generated_file_response(
                 render_minutes_pdf(meeting, draft=True), f"projet-de-proces-verbal-{pk}.pdf"
             )
-        return stored_file_response(
-            meeting.minutes, f"proces-verbal-{pk}.pdf", "application/pdf", **NO_STORE_HEADERS
-        )
+        return stored_file_response(file, f"proces-verbal-{pk}.pdf", "application/pdf", **NO_STORE_HEADERS)
 
 
 class MinutesDocxView(BaseMeetingFileView):

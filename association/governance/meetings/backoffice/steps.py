@@ -176,7 +176,7 @@ class MeetingSteps:
         if not self.is_held:
             return Step("Procès-verbal", "", False, self.get_action("exemplaire-signe"))
         action = self.get_action("proces-verbal")
-        if not meeting.minutes:
+        if not meeting.has_minutes:
             return Step("Procès-verbal", "À établir", False, action)
         action = _relabel(action, "Corriger")
         detail = "Approuvé" if meeting.minutes_approved_on else "Établi"

@@ -6,7 +6,6 @@ from association.governance.meetings.models.meetings import Meeting
 from association.people.models import Person
 from cms.core.account_field import account_field
 from cms.core.french import add_article, french_date, french_time
-from cms.storage.private_storage import private_storage
 
 
 class Approval(models.Model):
@@ -65,13 +64,12 @@ class Approval(models.Model):
 
 
 class ReplacedMinutes(models.Model):
-    """A signed file of the minutes that another one has replaced. It is kept as it was signed."""
+    """When and why a signed version of the minutes was corrected. Its file is an issued document."""
 
     meeting = models.ForeignKey(
         Meeting, models.CASCADE, related_name="replaced_minutes", verbose_name="séance"
     )
     version = models.PositiveSmallIntegerField("version")
-    file = models.FileField("fichier", upload_to="governance/minutes/", storage=private_storage)
     reason = models.TextField("motif")
     replaced_at = models.DateTimeField("remplacé le", auto_now_add=True)
 

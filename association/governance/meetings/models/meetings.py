@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, ClassVar
 from django.contrib.contenttypes.fields import GenericRelation
 from django.db import models
 from django.db.models import F, Q
+from django.db.models.fields.files import FieldFile
 from django.urls import reverse
 from django.utils import timezone
 
@@ -23,6 +24,8 @@ from cms.storage.private_storage import private_storage
 
 if TYPE_CHECKING:
     from association.membership.models import College
+
+MINUTES_KIND = "governance.minutes"
 
 
 @dataclass(frozen=True)
@@ -134,12 +137,17 @@ class Meeting(BaseMeeting):
     #: The chair and the secretary of the meeting, who sign the minutes.
     chair = models.CharField("présidence de séance", max_length=150, blank=True, editable=False)
     secretary = models.CharField("secrétariat de séance", max_length=150, blank=True, editable=False)
-    minutes = models.FileField(
-        "procès-verbal", upload_to="governance/minutes/", storage=private_storage, blank=True, editable=False
+    #: The file that awaits its signatures. With the last one, or in the register, it is an issued document.
+    pending_minutes = models.FileField(
+        "procès-verbal à signer",
+        upload_to="governance/minutes/",
+        storage=private_storage,
+        blank=True,
+        editable=False,
     )
-    #: It increases when signed minutes are corrected.
+    #: It increases when signed minutes are corrected. Their issued document has the same version.
     minutes_version = models.PositiveSmallIntegerField("version du procès-verbal", default=1, editable=False)
-    #: The hash of the text that `minutes` was generated from. Empty if version 1.0 generated the file.
+    #: The hash of the text that `minutes` was generated from.
     minutes_hash = models.CharField(max_length=64, blank=True, editable=False)
     #: The hash of the content of `minutes` once that file is signed, online or on paper. Otherwise empty.
     signed_hash = models.CharField(max_length=64, blank=True, editable=False)
@@ -250,10 +258,10 @@ class Meeting(BaseMeeting):
     def get_unsigned_subjects(self) -> list[str]:
         """Return the signatures that the minutes still lack, as values of `Approval.Subject`.
 
-        Minutes signed on paper lack none, nor do those signed under version 1.0, where only the chair signed.
+        Minutes that were signed on paper, or signed and then issued, lack none.
         """
         signed = [signature.subject for signature in self.get_online_signatures()]
-        if self.signed_hash and not (signed and self.minutes_hash):
+        if self.signed_hash and not (signed and self.pending_minutes):
             return []
         expected = ["minutes", "secretary"] if self.get_signers().secretary else ["minutes"]
         return [subject for subject in expected if subject not in signed]
@@ -263,9 +271,22 @@ class Meeting(BaseMeeting):
         return bool(self.signed_hash) and not self.get_unsigned_subjects()
 
     @property
+    def has_minutes(self) -> bool:
+        """Whether the minutes have a file. Unlike `minutes`, this makes no query."""
+        return bool(self.pending_minutes or self.signed_hash) or self.state == MeetingState.APPROVED
+
+    @property
+    def minutes(self) -> FieldFile | None:
+        """The current file of the minutes: the one that awaits signatures, or else the last issued."""
+        if self.pending_minutes:
+            return self.pending_minutes
+        issued = [document for document in self.issued_documents.all() if document.kind == MINUTES_KIND]
+        return issued[-1].file if issued else None
+
+    @property
     def has_released_minutes(self) -> bool:
         """Whether members may read the minutes: they are sent, approved, or signed by every signer."""
-        if not self.minutes:
+        if not self.has_minutes:
             return False
         return bool(self.minutes_sent_at or self.minutes_approved_on) or self.has_all_signatures
 

@@ -150,15 +150,6 @@ def get_awaited_signers(meeting: Meeting) -> dict[str, Person | None]:
     }
 
 
-def check_signable_online(meeting: Meeting) -> None:
-    """Raise BusinessRuleError if a vote approved a file of version 1.0, which a signature would reword."""
-    if meeting.minutes_approved_on and not (meeting.minutes_hash or meeting.signed_hash):
-        raise BusinessRuleError(
-            "Ce procès-verbal a été établi par une version antérieure du logiciel : faites-le signer sur "
-            "papier, puis joignez l’exemplaire signé."
-        )
-
-
 def get_signature_refusal(meeting: Meeting) -> str:
     """Return why the signatures that the minutes lack cannot be given online, or "".
 
@@ -168,13 +159,12 @@ def get_signature_refusal(meeting: Meeting) -> str:
         return ""
     if not meeting.get_unsigned_subjects():
         return ""
-    return get_refusal(check_signable_online, meeting) or get_refusal(_check_same_text, meeting)
+    return get_refusal(_check_same_text, meeting)
 
 
 def check_awaits_signers(meeting: Meeting) -> None:
     """Raise BusinessRuleError unless somebody can still be asked to sign the minutes."""
     check_action_allowed(meeting, MeetingAction.APPROVE_MINUTES)
-    check_signable_online(meeting)
     if meeting.signed_hash and not get_awaited_signers(meeting):
         raise BusinessRuleError("Le procès-verbal est déjà signé.")
 
@@ -182,7 +172,6 @@ def check_awaits_signers(meeting: Meeting) -> None:
 def check_staff_can_sign(meeting: Meeting) -> None:
     """Raise BusinessRuleError unless the minutes lack the signature of a secretary who is an employee."""
     check_action_allowed(meeting, MeetingAction.APPROVE_MINUTES)
-    check_signable_online(meeting)
     if Subject.SECRETARY not in meeting.get_unsigned_subjects() or get_approver(meeting, Subject.SECRETARY):
         raise BusinessRuleError("Ce procès-verbal n’attend pas la signature d’un membre de l’équipe.")
 

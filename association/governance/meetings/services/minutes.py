@@ -22,6 +22,7 @@ from association.governance.meetings.services.meeting_state import (
 )
 from association.governance.meetings.services.minutes_approval import (
     enter_in_register,
+    issue_minutes,
     register_if_complete,
     replace_minutes_file,
 )
@@ -36,6 +37,7 @@ from association.people.models import Person, User
 from association.records.names import normalize_for_search
 from cms.core.errors import BusinessRuleError, check_length
 from cms.core.french import format_list
+from cms.documents.archives import read_file
 
 if TYPE_CHECKING:
     from django.core.files import File
@@ -53,13 +55,8 @@ def get_minutes_hash(meeting: Meeting) -> str:
 
 
 def has_outdated_signature(meeting: Meeting) -> bool:
-    """Return whether generating the minutes again would give another text than the one that was signed.
-
-    Version 1.0 worded minutes differently, so what it generated cannot be compared and is taken as current.
-    """
-    return bool(meeting.signed_hash and meeting.minutes_hash) and meeting.signed_hash != get_minutes_hash(
-        meeting
-    )
+    """Return whether generating the minutes again would give another text than the one that was signed."""
+    return bool(meeting.signed_hash) and meeting.signed_hash != get_minutes_hash(meeting)
 
 
 def check_minutes_unsigned(meeting: Meeting) -> None:
@@ -134,7 +131,7 @@ def draft_minutes(*, meeting: Meeting, reason: str = "", user: User | None = Non
     signers = meeting.get_signers()
     meeting.chair = signers.chair
     meeting.secretary = signers.secretary
-    if has_outdated_signature(meeting) or (reason and meeting.signed_hash and not meeting.minutes_hash):
+    if has_outdated_signature(meeting):
         _start_new_version(meeting, reason or "mise à jour des noms ou de la présentation", user)
     elif meeting.signed_hash:
         return meeting
@@ -166,9 +163,8 @@ def attach_signed_minutes(*, meeting: Meeting, signed: File, user: User | None =
     signed.seek(0)
     content = signed.read()
     if meeting.signed_hash:
-        with meeting.minutes.storage.open(meeting.minutes.name) as file:
-            if file.read() == content:  # The form was sent twice.
-                return meeting
+        if meeting.minutes and read_file(meeting.minutes) == content:  # The form was sent twice.
+            return meeting
         _start_new_version(meeting, "remplacement par un exemplaire signé sur papier", user)
     meeting.approvals.exclude(subject="agenda").delete()
     current = get_minutes_hash(meeting)
@@ -215,11 +211,8 @@ def approve_minutes(
 def _start_new_version(meeting: Meeting, reason: str, user: User | None) -> None:
     """Archive the signed file, whose signatures cover no other, and tell the members who received it."""
     meeting.approvals.exclude(subject="agenda").exclude(approved_at=None).delete()
-    notify_correction(
-        meeting.replaced_minutes.create(
-            version=meeting.minutes_version, file=meeting.minutes.name, reason=reason
-        )
-    )
+    issue_minutes(meeting)
+    notify_correction(meeting.replaced_minutes.create(version=meeting.minutes_version, reason=reason))
     meeting.minutes_version += 1
     log_meeting_action(meeting, "governance.withdraw_signature", user)
 

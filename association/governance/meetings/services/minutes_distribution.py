@@ -18,6 +18,7 @@ from association.governance.meetings.services.meeting_state import lock_meeting,
 from association.governance.models import AgendaDocument, AgendaItem, Approval, Meeting, ReplacedMinutes
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_list, french_date
+from cms.documents.archives import read_file
 
 if TYPE_CHECKING:
     from association.meetings.emails import NotificationResult
@@ -41,7 +42,7 @@ def get_minutes_recipients(meeting: Meeting) -> list[Recipient]:
 
 def check_can_send(meeting: Meeting) -> None:
     """Raise BusinessRuleError unless the minutes are generated and were not sent yet."""
-    if not meeting.minutes:
+    if not meeting.has_minutes:
         raise BusinessRuleError("Établissez d’abord le procès-verbal.")
     if meeting.minutes_sent_at:
         raise BusinessRuleError("Le procès-verbal a déjà été envoyé.")
@@ -123,10 +124,9 @@ def _attach(held: Meeting, item: AgendaItem) -> None:
     """
     if item.audience == AgendaItem.Audience.EVERYONE or held.minutes_approved_on:
         return
-    if held.has_all_signatures:
+    if held.has_all_signatures and held.minutes:
         try:
-            with held.minutes.open("rb") as file:
-                content = ContentFile(file.read())
+            content = ContentFile(read_file(held.minutes))
         except FileNotFoundError:
             return
     else:

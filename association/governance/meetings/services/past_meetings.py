@@ -5,10 +5,11 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING
 
-from django.core.files.base import ContentFile, File
+from django.core.files.base import File
 from django.db import transaction
 from django.utils import timezone
 
+from association.governance.meetings.document_kinds import MINUTES
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.attendance import close_presences
 from association.governance.meetings.services.meeting_state import (
@@ -20,6 +21,7 @@ from association.governance.meetings.services.participants import fix_roll
 from association.governance.models import Meeting, Proxy
 from association.governance.register.services import add_register_entry
 from cms.core.errors import BusinessRuleError
+from cms.documents.services import add_version
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -54,8 +56,8 @@ def record_past_meeting(*, meeting: Meeting, signed: File, on: date, user: User 
     Proxy.objects.filter(giver__meeting=meeting).update(instruction="")
     signed.seek(0)
     content = signed.read()
-    meeting.minutes.save(f"seance-{meeting.pk}.pdf", ContentFile(content), save=False)
-    values = {"minutes": meeting.minutes, "minutes_approved_on": on, "is_recorded_afterwards": True}
+    add_version(kind=MINUTES, record=meeting, content=content)
+    values = {"minutes_approved_on": on, "is_recorded_afterwards": True}
     change_state(meeting, MeetingAction.RECORD_PAST, "governance.record_past_meeting", user=user, **values)
     add_register_entry(meeting, content, user=user)
     return meeting

@@ -332,7 +332,7 @@ def create_drafted_meeting(body, in_days=-30, **fields):
     defaults = {
         "opened_at": times["starts_at"],
         "closed_at": times["ends_at"],
-        "minutes": ContentFile(b"%PDF-1.7 drafted", "minutes.pdf"),
+        "pending_minutes": ContentFile(b"%PDF-1.7 drafted", "minutes.pdf"),
         "minutes_hash": "text",
         "minutes_drafted_at": times["ends_at"] + 2 * DAY,
     }

@@ -15,12 +15,12 @@ from tests.association.governance.meetings.scenes import (
 
 
 def test_a_meeting_is_about_who_prepared_it_or_whom_its_minutes_or_its_texts_name(neighbour):
-    def hold(**fields):
-        return create_meeting(neighbour.body, "drafted", **{"minutes": "minutes.pdf"} | fields)
+    def hold(state="drafted", **fields):
+        return create_meeting(neighbour.body, state, **fields)
 
     person = create_person("Blanc")
     user = create_staff()
-    attended, convened, without_minutes, of_others = hold(), hold(), hold(minutes=""), hold()
+    attended, convened, without_minutes, of_others = hold(), hold(), hold("closed"), hold()
     arrive(add_guest(attended), person=person)
     add_guest(convened, person=person)
     add_guest(without_minutes, person=person)
@@ -37,7 +37,7 @@ def test_a_meeting_is_about_who_prepared_it_or_whom_its_minutes_or_its_texts_nam
 
 
 def test_replaced_minutes_are_about_the_people_of_their_own_meeting(board, neighbour, petit):
-    own = update(board, minutes="minutes.pdf").replaced_minutes.create(version=1)
+    own = update(board, state="drafted").replaced_minutes.create(version=1)
     neighbour.replaced_minutes.create(version=1)
     (policy,) = (row for row in get_table_policies() if row.model == "governance.ReplacedMinutes")
 

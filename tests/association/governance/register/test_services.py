@@ -5,13 +5,14 @@ from io import BytesIO
 from pathlib import Path
 
 import pytest
-from django.core.files.base import ContentFile
 from hypothesis import given
 from hypothesis import strategies as st
 
+from association.governance.meetings import document_kinds
 from association.governance.models import RegisterEntry, Resolution
 from association.governance.register import services
 from association.governance.register.rules import get_next_minutes_number
+from cms.documents.services import add_version
 from tests.association.governance import row_factories
 from tests.association.governance.register_helpers import make_tampered_copy, run_verify_register
 from tests.association.governance.votes.scenes import update
@@ -28,7 +29,7 @@ def create_meeting(body, month, year=2025, state="drafted"):
 
 
 def enter(meeting):
-    meeting.minutes.save("minutes.pdf", ContentFile(MINUTES))
+    add_version(kind=document_kinds.MINUTES, record=meeting, content=MINUTES)
     return services.add_register_entry(meeting, MINUTES)
 
 
@@ -105,7 +106,7 @@ def test_copy_is_verified_without_the_site(entries, tmp_path):
 
 
 def test_copy_shows_which_minutes_were_missing(entries):
-    update(entries[1].meeting, minutes="")
+    entries[1].meeting.issued_documents.all().delete()
     failure = services.verify_copy(BytesIO(services.export_register(entries[0].body)))
     assert (failure.name, failure.reason) == (str(entries[1]), "son procès-verbal est introuvable")
 

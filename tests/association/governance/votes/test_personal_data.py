@@ -65,7 +65,7 @@ def test_erasure_blanks_own_interests_but_not_those_recorded_for_others(meeting,
 
 
 def test_person_is_given_the_register_entries_of_their_own_meetings(meeting, members):
-    update(meeting, minutes="minutes.pdf")
+    update(meeting, state="drafted")
     own, _ = (
         RegisterEntry.objects.create(
             body=held.body, meeting=held, position=number, year=2020, number=number, record={}

@@ -25,7 +25,9 @@ def test_values_survive_json_exactly():
 
     assert (stored["latitude"], stored["created_at"]) == ("10", values["created_at"].isoformat())
     assert deserialize_values(Organisation, stored | {"removed_column": 1}) == values
-    assert serialize_row(Meeting(minutes="pv.pdf"), ["minutes"]) == {"minutes": "pv.pdf"}
+    assert serialize_row(Meeting(pending_minutes="pv.pdf"), ["pending_minutes"]) == {
+        "pending_minutes": "pv.pdf"
+    }
 
 
 def test_columns_are_named_as_fields_or_attributes_and_never_include_the_key():

@@ -40,11 +40,13 @@ def test_lists_computed_columns_files_and_related_values_are_exported(read, subj
     person.professions.add(profession)
     create_row("people.InterestLink", declaration=create_row("people.InterestDeclaration", person=person))
     for name in ("pv/2026/minutes.pdf", ""):
-        create_row("governance.Meeting", created_by=person.user, minutes=name)
+        create_row("governance.Meeting", created_by=person.user, pending_minutes=name)
 
     (row,) = read(subject, "people.Person")
     links = read(subject, "people.InterestLink", export_columns={"Par": "declaration__person__last_name"})
-    meetings = read(subject, "governance.Meeting", export_columns={"PV": "minutes"}, is_staff_work=False)
+    meetings = read(
+        subject, "governance.Meeting", export_columns={"PV": "pending_minutes"}, is_staff_work=False
+    )
 
     assert (row["Professions"], row["Champs personnalisés"]) == ([str(profession)], "")
     assert links == [{"Par": "Canari"}]

@@ -245,7 +245,8 @@ class TestGovernance:
 
     def test_meetings_are_those_created_by_the_person_or_that_name_them(self, subject, person, user):
         convened, attended, without_minutes, unrelated = (
-            create_row("governance.Meeting", minutes=name) for name in ("a.pdf", "b.pdf", "", "c.pdf")
+            create_row("governance.Meeting", state=state)
+            for state in ("drafted", "approved", "closed", "drafted")
         )
         for meeting in (convened, without_minutes):
             create_row("governance.Participant", meeting=meeting, person=person)
@@ -348,7 +349,7 @@ class TestGroups:
 
     def test_meetings_are_those_created_by_the_person_or_that_name_them(self, subject, person, user):
         invited, in_charge, without_minutes, unrelated = (
-            create_row("groups.GroupMeeting", minutes=name) for name in ("a.pdf", "b.pdf", "", "c.pdf")
+            create_row("groups.GroupMeeting", minutes_version=version) for version in (1, 2, 0, 1)
         )
         for meeting in (invited, without_minutes):
             create_row("groups.Invitee", meeting=meeting, person=person)

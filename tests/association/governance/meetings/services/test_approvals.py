@@ -273,16 +273,13 @@ def test_a_signature_stays_valid_whatever_changes_and_complete_minutes_refuse_no
     assert approvals.get_signature_refusal(drafted) == ""
 
 
-def test_minutes_of_version_1_0_that_a_vote_approved_are_signed_on_paper(drafted):
+def test_minutes_of_another_wording_that_a_vote_approved_are_signed_on_paper(drafted):
     update(drafted, minutes_hash="")
-    assert not get_refusal(approvals.check_signable_online, drafted)
+    assert not approvals.get_signature_refusal(drafted)
 
     update(drafted, minutes_approved_on=today())
-    assert "version antérieure" in approvals.get_signature_refusal(drafted)
-    assert "version antérieure" in get_refusal(approvals.check_awaits_signers, drafted)
+    assert "sur papier" in approvals.get_signature_refusal(drafted)
     assert ["sur papier" in notice.text for notice in get_approval_notices(drafted)] == [True]
-
-    assert not get_refusal(approvals.check_signable_online, update(drafted, signed_hash="scan"))
 
 
 def test_an_employee_signs_as_secretary_from_their_own_account_only(drafted):

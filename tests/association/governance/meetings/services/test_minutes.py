@@ -4,11 +4,13 @@ import pytest
 from django.core.files.base import ContentFile
 from django.utils import timezone
 
+from association.governance.meetings.document_kinds import MINUTES
 from association.governance.meetings.services import minutes
 from association.governance.register.rules import file_hash
 from association.governance.register.services import verify_register
 from cms.core.dated import today
 from cms.core.errors import get_refusal
+from cms.documents.services import get_current_version, get_versions
 from tests.association.governance.meetings.scenes import (
     actions,
     add_item,
@@ -123,7 +125,7 @@ def test_a_correction_of_signed_minutes_is_a_new_version_and_the_signed_file_is_
     effects = save_notes(drafted, "Un oubli.", secretary="Odile Marty")
 
     former = drafted.replaced_minutes.get()
-    assert (former.version, read_file(former.file)) == (1, signed)
+    assert (former.version, get_current_version(MINUTES, drafted).read()) == (1, signed)
     assert flatten(former.reason) == "modification du point « Budget » et des signataires"
     assert (drafted.minutes_version, drafted.signed_hash) == (2, "")
     assert get_subjects(drafted) == ["agenda", "secretary"]
@@ -140,20 +142,6 @@ def test_a_new_version_gathers_its_reasons_until_it_is_signed(drafted):
 
     reasons = flatten(drafted.replaced_minutes.get().reason).split(" ; ")
     assert reasons == ["mise à jour des noms ou de la présentation", "correction d’un vote"]
-
-
-def test_minutes_signed_under_version_1_0_stay_as_signed_until_they_are_corrected(drafted):
-    update(drafted, minutes_hash="", signed_hash="another wording")
-
-    assert minutes.draft_minutes(meeting=drafted).minutes.name == drafted.minutes.name
-    assert minutes.draft_minutes(meeting=drafted, reason="un oubli").minutes_version == 2
-
-
-def test_unsigned_minutes_of_version_1_0_are_corrected_without_a_new_version(drafted):
-    assert (
-        minutes.draft_minutes(meeting=update(drafted, minutes_hash=""), reason="un oubli").minutes_version
-        == 1
-    )
 
 
 def test_a_scan_becomes_the_minutes_once_and_ends_the_requests_to_sign(drafted):
@@ -175,6 +163,10 @@ def test_a_scan_that_replaces_signed_minutes_is_a_new_version(drafted):
     effects = attach(add_signatures(drafted))
 
     assert (drafted.minutes_version, drafted.replaced_minutes.get().version) == (2, 1)
+    assert [(row.version, row.read() == SCAN) for row in get_versions(MINUTES, drafted)] == [
+        (1, False),
+        (2, True),
+    ]
     assert not minutes.has_outdated_signature(drafted)
     assert effects.actions == actions("withdraw_signature", "attach_signed_minutes")
 

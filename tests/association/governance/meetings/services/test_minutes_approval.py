@@ -167,15 +167,12 @@ def test_minutes_are_reported_as_left_by_a_vote_only_if_a_later_meeting_of_the_b
     ("fields", "is_kept"),
     [
         ({}, False),
-        ({"minutes": "", "minutes_hash": ""}, False),
+        ({"pending_minutes": "", "minutes_hash": ""}, False),
         ({"signed_hash": "scan"}, True),
         ({"minutes_approved_on": today()}, True),
-        ({"minutes_hash": ""}, True),
     ],
 )
-def test_a_file_is_sealed_as_it_is_if_signed_voted_on_or_of_version_1_0_and_otherwise_dated(
-    board, fields, is_kept
-):
+def test_a_file_is_sealed_as_it_is_if_signed_or_voted_on_and_otherwise_dated(board, fields, is_kept):
     meeting = create_drafted_meeting(board.body, **fields)
 
     minutes_approval.enter_in_register(meeting, today(), None)
@@ -188,14 +185,13 @@ def test_a_file_is_sealed_as_it_is_if_signed_voted_on_or_of_version_1_0_and_othe
 def test_a_new_file_deletes_the_former_and_withdraws_the_approval_only_if_its_text_differs(board):
     meeting = create_drafted_meeting(board.body, minutes_approved_on=today())
     former, drafted_at = meeting.minutes.name, meeting.minutes_drafted_at
-    meeting.replaced_minutes.create(version=1, file="another.pdf")
 
     with record_effects():
         minutes_approval.replace_minutes_file(meeting, b"signed", "text", "text", user=None)
     assert not meeting.minutes.storage.exists(former)
     assert (reload(meeting).minutes_approved_on, reload(meeting).minutes_drafted_at) == (today(), drafted_at)
 
-    signed = meeting.replaced_minutes.create(version=2, file=meeting.minutes.name)
+    signed = meeting.issued_documents.get()
     with record_effects() as effects:
         minutes_approval.replace_minutes_file(meeting, b"corrected", "another text", user=None)
 
