@@ -7,7 +7,7 @@ audit.register(
         "care.open": "Fiche d’annuaire créée",
         "care.propose": "Modification demandée",
         "care.check": "Modifications vérifiées par le réseau",
-        "care.correct_centre": "3C corrigé pour l’activité passée",
+        "care.correct_centre": "Passé de la RCP corrigé",
         "care.move_session": "Séance déplacée",
         "care.add_session": "Séance ajoutée",
         "care.cancel_sessions": "Séances annulées",

@@ -71,7 +71,7 @@ registry.register_relations(
     "organisations.Organisation",
     MergeRelation("care.Entry", "organisation", singular="fiche d’annuaire", plural="fiches d’annuaire"),
     MergeRelation("care.TumorBoard", "centre", singular="RCP du 3C", plural="RCP du 3C"),
-    MergeRelation("care.Change", "former_centre"),
+    MergeRelation("care.FormerValue", "organisation"),
     MergeRelation(
         "care.TumorBoard_co_organisers", "organisation", drop_duplicates(attrgetter("tumorboard_id"))
     ),

@@ -1,6 +1,6 @@
 """The models of the directories, re-exported from the subpackages that define them."""
 
-from care.boards.models import BoardCode, BoardSession, TumorBoard, YearlyReview
+from care.boards.models import BoardCode, BoardSession, FormerValue, TumorBoard, YearlyReview
 from care.boards.public.pages import BoardsPage
 from care.care_services.models import CareService, ContactLink, CrisisDirectory
 from care.care_services.public.pages import HelpPage
@@ -29,6 +29,7 @@ __all__ = [
     "EntryConfirmation",
     "ErrorReport",
     "FacilitiesPage",
+    "FormerValue",
     "HelpPage",
     "DirectoryContact",
     "ContactLink",

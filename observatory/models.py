@@ -4,7 +4,7 @@ from observatory.activity.models import Alert, Bulletin, ExcludedPeriod
 from observatory.audits.models import PracticeAudit, PracticeMeasure
 from observatory.configuration import ObservatorySettings
 from observatory.forwarding.models import Forwarding
-from observatory.indicators.models import Definition, Indicator, IndicatorValue, Target
+from observatory.indicators.models import Definition, Indicator, IndicatorValue, OpenTrialCount, Target
 from observatory.lessons.models import Lesson
 from observatory.public import ObservatoryPage
 from observatory.reports.models import (
@@ -26,5 +26,5 @@ __all__ = [
     "Indicator",
     "IndicatorValue", "Lesson", "MeetingCount", "ObservatoryPage", "ObservatorySettings", "PracticeAudit",
     "PracticeMeasure", "Report", "Submission", "FortnightTotal", "EditionDelivery",
-    "Sentinel", "Target",
+    "OpenTrialCount", "Sentinel", "Target",
 ]  # fmt: skip

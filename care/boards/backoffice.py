@@ -1,7 +1,8 @@
 """Back-office screens for tumour boards (RCP)."""
 
 import django_filters
-from django.db.models import Exists, OuterRef
+from django import forms
+from django.db.models import Exists, OuterRef, QuerySet
 from django.utils import timezone
 from wagtail.admin.ui.tables import Column
 
@@ -11,14 +12,14 @@ from association.people.backoffice.choosers import person_chooser
 from association.people.backoffice.fields import validate_not_impostor
 from association.reference.backoffice import VocabularyViewSet
 from care.boards.forms import BoardForm
-from care.boards.services.centres import check_has_former_centres, forget_former_centres
+from care.boards.services.former_values import check_has_former_values, forget_former_values
 from care.boards.services.sessions import check_board_is_open
 from care.boards.session_forms import SESSION_FORMS, RestoreSessionsForm
 from care.entries.backoffice.entries import EntryDetailView, EntryFilterSet, EntryViewSet
 from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.entries.status import get_entry_status, get_entry_tone
-from care.models import BoardCode, BoardSession, CentreAttachment, TumorBoard, YearlyReview
+from care.models import BoardCode, BoardSession, CentreAttachment, FormerValue, TumorBoard, YearlyReview
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import RelatedRecordsFilter
@@ -82,19 +83,30 @@ SESSION_ACTION_VIEWS = [
 ]
 
 
-class CorrectCentreView(TransitionView):
-    slug = "corriger-3c"
-    label = "Corriger le 3C du passé"
+class CorrectPastView(TransitionView):
+    slug = "corriger-le-passe"
+    label = "Corriger le passé"
     icon = "rotate"
-    service = staticmethod(forget_former_centres)
+    service = staticmethod(forget_former_values)
     service_argument = "board"
-    guard = staticmethod(check_has_former_centres)
+    guard = staticmethod(check_has_former_values)
     consequences = [
-        "À faire seulement si le 3C précédent était une erreur de saisie : l’activité passée de cette RCP "
-        "sera comptée pour son 3C actuel. Les anciens rattachements de l’établissement restent pris en "
-        "compte. Cette correction est définitive.",
+        "Ne cochez que les erreurs de saisie : l’activité de leur époque sera comptée avec la valeur qui les "
+        "a remplacées. Les anciens rattachements de l’établissement restent pris en compte. Cette "
+        "correction est définitive.",
         "Les rapports déjà validés ne changent pas.",
     ]
+
+    def get_form(self, form_class: type[forms.Form] | None = None) -> forms.Form:
+        form = super().get_form(form_class)
+        form.fields["mistakes"] = forms.ModelMultipleChoiceField(
+            list_former_values(self.object), label="Valeurs erronées", widget=forms.CheckboxSelectMultiple
+        )
+        return form
+
+
+def list_former_values(board: TumorBoard) -> QuerySet[FormerValue]:
+    return board.former_values.select_related("organisation").prefetch_related("sites")
 
 
 class BoardDetailView(EntryDetailView):
@@ -113,10 +125,15 @@ class BoardDetailView(EntryDetailView):
         ]
         headings = ["Séance", "Remarque", "RCP de remplacement"]
         reviews = [[str(review.year), *review.answers] for review in board.reviews.all()]
+        former_values = [
+            [former.get_field_display(), former.value_display, former.last_day]
+            for former in list_former_values(board)
+        ]
         return [
             TableSection("Prochaines séances", headings, rows[:MAX_UNFOLDED_SESSIONS]),
             CollapsedTableSection("Séances suivantes", headings, rows[MAX_UNFOLDED_SESSIONS:]),
             TableSection("Bilans annuels", ["Année", *YearlyReview.HEADINGS], reviews),
+            CollapsedTableSection("Anciennes valeurs", ["Objet", "Valeur", "Jusqu’au"], former_values),
         ]
 
 
@@ -204,13 +221,14 @@ class BoardViewSet(EntryViewSet):
             ],
         ),
     ]
-    transitions = (*EntryViewSet.transitions, *SESSION_ACTION_VIEWS, CorrectCentreView)
+    transitions = (*EntryViewSet.transitions, *SESSION_ACTION_VIEWS, CorrectPastView)
 
     def get_queryset(self, request):
         is_manual = BoardSession.objects.filter(
             board=OuterRef("pk"), is_manual=True, starts_at__gt=timezone.now()
         )
-        return super().get_queryset(request).annotate(has_exceptions=Exists(is_manual))
+        boards = super().get_queryset(request).prefetch_related("former_values")
+        return boards.annotate(has_exceptions=Exists(is_manual))
 
 
 class BoardCodeViewSet(VocabularyViewSet):

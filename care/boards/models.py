@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import date
+from datetime import date, timedelta
 from typing import Any, ClassVar
 
 from django.core.validators import MaxValueValidator
@@ -214,6 +214,47 @@ class TumorBoard(Entry):
             "quorum": quorum.get_quorum_error(values["quorum"], required_specialties),
         }
         return {name: message for name, message in errors.items() if message}
+
+
+class FormerValue(models.Model):
+    """What a board was before a change. Its activity before `end_on` is classified by it.
+
+    A suspension starts on `start_on`. The other values hold since the previous one of the same field.
+    """
+
+    class Field(models.TextChoices):
+        SITES = "sites", "Localisations"
+        ORGANISATION = "organisation", "Établissement"
+        CENTRE = "centre", "3C"
+        SUSPENSION = "suspension", "Suspension"
+
+    board = models.ForeignKey(TumorBoard, models.CASCADE, related_name="former_values", verbose_name="RCP")
+    field = models.CharField("objet", max_length=12, choices=Field)
+    sites = models.ManyToManyField(TumourSite, related_name="+", verbose_name="localisations")
+    organisation = models.ForeignKey(
+        Organisation, models.PROTECT, null=True, related_name="+", verbose_name="établissement ou 3C"
+    )
+    start_on = models.DateField("début", null=True)
+    end_on = models.DateField("fin")
+
+    class Meta:
+        verbose_name = "ancienne valeur d’une RCP"
+        verbose_name_plural = "anciennes valeurs des RCP"
+        ordering = ["end_on", "pk"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"{self.get_field_display()} : {self.value_display}, jusqu’au {french_date(self.last_day)}"
+
+    @property
+    def last_day(self) -> date:
+        return self.end_on - timedelta(days=1)
+
+    @property
+    def value_display(self) -> str:
+        if self.start_on:
+            return f"depuis le {french_date(self.start_on)}"
+        return str(self.organisation or ", ".join(site.label for site in self.sites.all()))
 
 
 class BoardSession(models.Model):

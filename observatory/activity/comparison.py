@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 from association.records.working_days import is_working_day
 from cms.core.french import french_date
 from observatory.activity import rules
-from observatory.uploads.models import FortnightTotal, MeetingCount
-from observatory.uploads.rules.counts import Counts
+from observatory.activity.meetings import list_meetings, sum_column
+from observatory.uploads.models import FortnightTotal
 
 #: Months, quarters and years differ by up to this many days, and still count as equally long. Other periods
 #: that differ so little are cut to the same length.
@@ -31,14 +31,11 @@ class Measure(NamedTuple):
 
     def compute(self, meetings: Iterable[Any]) -> float | None:
         """Return the total or the mean, or None if no meeting reports the measure."""
-        read = attrgetter(self.field)
-        if not self.is_mean:
-            known = [value for value in map(read, meetings) if value is not None]
-            return sum(known) if known else None
-        held = [row for row in meetings if row.meetings and read(row) is not None]
-        if not held:
-            return None
-        return sum(map(read, held)) / sum(row.meetings for row in held)
+        if self.is_mean:
+            mean = sum_column(meetings, self.field, "meetings")
+            return mean.total / mean.denominator if mean.denominator else None
+        column = sum_column(meetings, self.field)
+        return column.total if column.rows else None
 
 
 MEASURES = {
@@ -83,8 +80,7 @@ class PeriodActivity:
             offset = (rules.first_day(number) - first).days
             days_from_first = days << offset if offset > 0 else days >> -offset
             self.submitted[board] |= days_from_first & self.mask
-        rows = MeetingCount.objects.current().overlapping(first, last)
-        for row in rows.values_list("board", "on", "until", *Counts._fields, named=True):
+        for row in list_meetings(first, last):
             if row.on >= first:
                 self.meetings[row.board].append(row)
             if row.until:

@@ -3,23 +3,22 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING
 
-from django.db.models import Max, Prefetch
+from django.db.models import Max
 from django.utils.functional import cached_property
 
 from association.records.names import normalize_for_search
 from care.models import TumorBoard
 from cms.core.dated import today
 from observatory.activity import rules
-from observatory.activity.centres import CentreHistory, get_centre_on, load_centre_histories
+from observatory.activity.history import BoardGroup, BoardHistory, load_monitored_histories
 from observatory.activity.models import ExcludedPeriod
 from observatory.activity.rules import FORTNIGHTS_PER_YEAR, FortnightComparison
 from observatory.configuration import ObservatorySettings
-from observatory.uploads.directory import get_monitored_boards
 from observatory.uploads.models import FortnightTotal
 
 if TYPE_CHECKING:
@@ -29,7 +28,12 @@ if TYPE_CHECKING:
 #: The number of fortnights that screens and bulletins list individually.
 RECENT_FORTNIGHT_COUNT = 6
 REGION_SCOPE_KEY = "region"
-OTHER_CENTRES_SCOPE_KEY = "3c-autres"
+#: By kind of scope, where a board goes if it has no group, or not the same throughout.
+OTHER_GROUPS = {
+    "departement": BoardGroup("departement-autres", "Sans département, ou en ayant changé"),
+    "3c": BoardGroup("3c-autres", "Sans 3C, ou ayant changé de 3C"),
+    "localisation": BoardGroup("localisation-autres", "Sans localisation, ou en ayant changé"),
+}
 SCOPE_KINDS = {
     "departement": "Par département",
     "3c": "Par 3C",
@@ -58,51 +62,32 @@ class BoardScope:
     def kind(self) -> str:
         return self.key.partition("-")[0]
 
+    @property
+    def is_others(self) -> bool:
+        return (self.key, self.label) in OTHER_GROUPS.values()
+
 
 def build_scopes(
-    boards: Collection[TumorBoard],
-    kinds: Collection[str],
-    histories: Mapping[int, CentreHistory],
-    days: Collection[date],
+    histories: Collection[BoardHistory], kinds: Collection[str], days: Collection[date]
 ) -> dict[str, BoardScope]:
     """Group boards into scopes, by key: the region first, then the scopes of these kinds, sorted by label.
 
-    A 3C has the boards that belonged to it on all these `days`. The keys do not depend on the days.
+    A scope has the boards that belonged to it on all these `days`. The keys do not depend on the days.
     """
-    others = OTHER_CENTRES_SCOPE_KEY, "Sans 3C, ou ayant changé de 3C"
-    names = {
-        centre: (f"3c-{centre.pk}", str(centre))
-        for board in boards
-        for _, centre in histories[board.pk]
-        if centre
-    }
-    parts: dict[tuple[str, str], set] = defaultdict(set, {name: set() for name in (*names.values(), others)})
-    for board in boards:
-        parts[f"rcp-{board.pk}", f"{board.title}, {board.organisation}"].add(board.pk)
-        centre, *other_centres = {get_centre_on(histories[board.pk], day) for day in days}
-        centre_part = names[centre] if centre and not other_centres else others
-        parts[centre_part].add(board.pk)
-        if department := board.organisation.department:
-            parts[f"departement-{department.code}", department.name].add(board.pk)
-        for site in board.site_list:
-            parts[f"localisation-{site.code}", site.label].add(board.pk)
-    region = BoardScope(REGION_SCOPE_KEY, "Toutes les RCP suivies", frozenset(board.pk for board in boards))
-    scopes = {REGION_SCOPE_KEY: region}
-    for key, label in sorted(parts, key=lambda part: normalize_for_search(part[1])):
-        scope = BoardScope(key, label, frozenset(parts[key, label]))
-        if scope.kind in kinds:
-            scopes[key] = scope
+    parts: dict[BoardGroup, set[int]] = {OTHER_GROUPS[kind]: set() for kind in OTHER_GROUPS.keys() & kinds}
+    for history in histories:
+        states = {history.on(day) for day in days}
+        for kind in kinds:
+            for state in history.states:
+                if kind in state.groups:
+                    parts.setdefault(state.groups[kind], set())
+            group, *later_groups = {state.groups.get(kind) for state in states}
+            parts[group if group and not later_groups else OTHER_GROUPS[kind]].add(history.board.pk)
+    boards = frozenset(history.board.pk for history in histories)
+    scopes = {REGION_SCOPE_KEY: BoardScope(REGION_SCOPE_KEY, "Toutes les RCP suivies", boards)}
+    for group in sorted(parts, key=lambda group: normalize_for_search(group.label)):
+        scopes[group.key] = BoardScope(group.key, group.label, frozenset(parts[group]))
     return scopes
-
-
-def load_boards() -> dict[int, TumorBoard]:
-    """Return the monitored boards by id, with what `build_scopes()` reads."""
-    # Many boards share a facility or a 3C, which a join would load again for each.
-    return (
-        get_monitored_boards()
-        .prefetch_related("organisation__department", "centre", Prefetch("sites", to_attr="site_list"))
-        .in_bulk()
-    )
 
 
 def get_latest_submitted_fortnight(until: int) -> int | None:
@@ -139,8 +124,12 @@ class FortnightlySeries:
         self._verdicts: dict[str, list[rules.FortnightAssessment]] = {}
 
     @cached_property
+    def histories(self) -> dict[int, BoardHistory]:
+        return load_monitored_histories()
+
+    @cached_property
     def boards(self) -> dict[int, TumorBoard]:
-        return load_boards()
+        return {key: history.board for key, history in self.histories.items()}
 
     @cached_property
     def counts(self) -> dict[int, dict[int, int]]:
@@ -159,12 +148,10 @@ class FortnightlySeries:
 
     @cached_property
     def scopes(self) -> dict[str, BoardScope]:
-        """Scopes by key, with the 3Cs as they were in the last fortnight: the region, then by label."""
-        boards = [self.boards[key] for key in set().union(*self.counts.values())]
-        scopes = build_scopes(
-            boards, ALERT_SCOPE_KINDS, load_centre_histories(boards), [rules.last_day(self.last)]
-        )
-        return {key: scope for key, scope in scopes.items() if key != OTHER_CENTRES_SCOPE_KEY}
+        """Scopes by key, as they were in the last fortnight: the region, then by label."""
+        histories = [self.histories[key] for key in set().union(*self.counts.values())]
+        scopes = build_scopes(histories, ALERT_SCOPE_KINDS, [rules.last_day(self.last)])
+        return {key: scope for key, scope in scopes.items() if not scope.is_others}
 
     def get_counts(self, scope: BoardScope, fortnight: int) -> dict[int, int]:
         """Return the count of each board (by id) of a scope that submitted a fortnight."""
@@ -209,4 +196,5 @@ class FortnightlySeries:
     def count_listed(self, fortnight: int, counted: Collection[int]) -> int:
         """Count the monitored boards that were running in a fortnight, or submitted it anyway."""
         day = rules.last_day(fortnight)
-        return len({key for key, board in self.boards.items() if not board.is_paused(day)} | set(counted))
+        running = {key for key, history in self.histories.items() if not history.is_paused(day)}
+        return len(running | set(counted))

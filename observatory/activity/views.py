@@ -1,5 +1,6 @@
 """The back-office screen of tumour board activity: two periods compared, and the recent fortnights."""
 
+from collections import defaultdict
 from datetime import date, timedelta
 from itertools import chain
 from types import SimpleNamespace
@@ -20,7 +21,6 @@ from cms.core import shared_cache
 from cms.core.dated import today
 from cms.core.french import format_thousands
 from observatory.activity import rules, services
-from observatory.activity.centres import get_centre_on, load_centre_histories
 from observatory.activity.comparison import (
     MEASURES,
     PERIOD_HEADINGS,
@@ -29,8 +29,9 @@ from observatory.activity.comparison import (
     PeriodComparison,
     format_value,
 )
+from observatory.activity.history import BoardState, load_monitored_histories
 from observatory.activity.series import (
-    OTHER_CENTRES_SCOPE_KEY,
+    OTHER_GROUPS,
     REGION_SCOPE_KEY,
     SCOPE_KINDS,
     BoardScope,
@@ -38,7 +39,6 @@ from observatory.activity.series import (
     build_scopes,
     get_latest_submitted_fortnight,
     list_submitter_names,
-    load_boards,
 )
 from observatory.indicators.sources.boards import DECLARED_GAP_LABEL, get_declared_gaps
 from observatory.indicators.sources.year import ReportingYear
@@ -167,9 +167,8 @@ class ActivityView(reports.ReportView):
     template_name = "observatory/activity/backoffice/activity.html"
 
     def get(self, request, *args, **kwargs):
-        self.boards = shared_cache.cached("observatory.boards", load_boards)
-        self.histories = load_centre_histories(self.boards.values())
-        self.scopes = build_scopes(self.boards.values(), SCOPE_KINDS, self.histories, [today()])
+        self.histories = shared_cache.cached("observatory.board_histories", load_monitored_histories)
+        self.scopes = build_scopes(self.histories.values(), SCOPE_KINDS, [today()])
         self.settled = rules.get_last_ended_fortnight(
             today(), ObservatorySettings.current().settling_days + 1
         )
@@ -178,7 +177,7 @@ class ActivityView(reports.ReportView):
             return self.render_to_response(super().get_context_data(form=self.form))
         data = self.form.cleaned_data
         days = [data[name] for name in ("du", "au", "reference_du", "reference_au")]
-        self.scopes = build_scopes(self.boards.values(), SCOPE_KINDS, self.histories, days)
+        self.scopes = build_scopes(self.histories.values(), SCOPE_KINDS, days)
         self.scope = self.scopes[data["perimetre"]]
         self.measure = MEASURES[data["mesure"]]
         self.comparison = PeriodComparison(
@@ -218,26 +217,56 @@ class ActivityView(reports.ReportView):
         period, _ = self.comparison.periods
         return PeriodComparison(period, period) if self.lacks_reference else self.comparison
 
-    def build_row(self, scope: BoardScope) -> list[str]:
-        """Return the cells of a part of the selected scope, for the selected measure."""
-        boards = scope.boards & self.scope.boards
-        compared = self.shown.compare(self.measure, boards)
-        name = link(scope.label, reverse(self.url_name, query=self.form.data | {"perimetre": scope.key}))
-        now = format_value(compared.now)
-        coverage = self.shown.describe_coverage(compared.boards, boards & self.listed)
-        if self.lacks_reference:
-            return [name, now, coverage]
-        return [name, compared.change or "–", now, format_value(compared.before), coverage]
+    def link_to_scope(self, scope: BoardScope) -> str:
+        return link(scope.label, reverse(self.url_name, query=self.form.data | {"perimetre": scope.key}))
+
+    def build_compared_rows(self, kind: str) -> list[list[str]]:
+        """Return the selected measure in both periods, for each part of the selected scope."""
+        rows = []
+        for scope in self.scopes.values():
+            boards = scope.boards & self.scope.boards
+            if scope.kind != kind or boards.isdisjoint(self.comparison.missing):
+                continue
+            compared = self.comparison.compare(self.measure, boards)
+            values = map(format_value, (compared.now, compared.before))
+            coverage = self.comparison.describe_coverage(compared.boards, boards & self.listed)
+            rows.append([self.link_to_scope(scope), compared.change or "–", *values, coverage])
+        return rows
+
+    def build_total_rows(self, kind: str, meetings: list[Any]) -> list[list[str]]:
+        """Return the selected measure over rows of `list_rows()`, by their group of the time."""
+        parts = defaultdict(list)
+        for meeting in meetings:
+            parts[self.get_group_key(meeting, kind)].append(meeting)
+        rows = []
+        for key, scope in self.scopes.items():
+            if key not in parts:
+                continue
+            boards = {meeting.board for meeting in parts[key] if meeting.board}
+            boards |= scope.boards & self.listed
+            coverage = self.shown.describe_coverage(boards & self.shown.missing.keys(), boards)
+            total = format_value(compute_total(self.measure, parts[key]))
+            rows.append([self.link_to_scope(scope), total, coverage])
+        if gaps := [meeting for key in parts.keys() - self.scopes.keys() for meeting in parts[key]]:
+            rows.append([DECLARED_GAP_LABEL, format_value(compute_total(self.measure, gaps)), "–"])
+        return rows
+
+    def get_state(self, row: Any) -> BoardState:
+        return self.histories[row.board].on(row.on)
 
     def get_centre_id(self, row: Any) -> int | None:
         """Return the id of the 3C of a row of `list_rows()`, on the day of the meeting."""
+        return self.get_state(row).centre_id if row.board else row.centre
+
+    def get_group_key(self, row: Any, kind: str) -> str:
+        """Return the scope of this kind that a row of `list_rows()` was in. A declared gap has only a 3C."""
         if not row.board:
-            return row.centre
-        centre = get_centre_on(self.histories[row.board], row.on)
-        return centre.pk if centre else None
+            return f"3c-{row.centre}" if kind == "3c" else ""
+        group = self.get_state(row).groups.get(kind) or OTHER_GROUPS[kind]
+        return group.key
 
     def list_rows(self, period: PeriodActivity) -> list[Any]:
-        """Return the scope's rows of a period, compared or not. A 3C has the meetings of its time.
+        """Return the scope's rows of a period, compared or not. A group has the meetings of its time.
 
         For a calendar year, rows without a board add what the 3Cs declared, as the yearly figures do.
         """
@@ -248,9 +277,11 @@ class ActivityView(reports.ReportView):
             rows += [
                 SimpleNamespace(**blank | gap, centre=key) for key, gap in gaps.items() if any(gap.values())
             ]
-        if self.scope.kind == "3c" and self.scope.key != OTHER_CENTRES_SCOPE_KEY:
-            return [row for row in rows if f"3c-{self.get_centre_id(row)}" == self.scope.key]
-        return [row for row in rows if self.scope.key == REGION_SCOPE_KEY or row.board in self.scope.boards]
+        if self.scope.key == REGION_SCOPE_KEY:
+            return rows
+        if self.scope.is_others:
+            return [row for row in rows if row.board in self.scope.boards]
+        return [row for row in rows if self.get_group_key(row, self.scope.kind) == self.scope.key]
 
     @cached_property
     def listed(self) -> set[int]:
@@ -259,7 +290,7 @@ class ActivityView(reports.ReportView):
             board
             for board in self.scope.boards
             for period in self.comparison.periods
-            if period.submitted.get(board) or not self.boards[board].is_paused(period.last)
+            if period.submitted.get(board) or not self.histories[board].is_paused(period.last)
         }
 
     def get_context_data(self, **kwargs):
@@ -271,23 +302,24 @@ class ActivityView(reports.ReportView):
         charted_boards = results[self.form.cleaned_data["mesure"]].boards
         chart = comparison.build_chart(self.measure, charted_boards)
         headings = PERIOD_HEADINGS[:1] if self.lacks_reference else ("Évolution", *PERIOD_HEADINGS)
+        rows_by_period = [self.list_rows(side) for side in self.comparison.periods]
         sections = []
         for kind, heading in SCOPE_KINDS.items():
             if self.scope.kind in (kind, "rcp"):
                 continue
-            scopes = [
-                scope for scope in self.scopes.values() if scope.kind == kind and scope.boards & compared
-            ]
-            if scopes:
+            if self.lacks_reference:
+                rows = self.build_total_rows(kind, rows_by_period[0])
+            else:
+                rows = self.build_compared_rows(kind)
+            if rows:
                 noun = heading.removeprefix("Par ")
                 sections.append(
                     CollapsedTableSection(
                         f"{self.measure.label} : détail par {noun}",
                         [capfirst(noun), *headings, "Couverture"],
-                        [self.build_row(scope) for scope in scopes],
+                        rows,
                     )
                 )
-        rows_by_period = [self.list_rows(side) for side in self.comparison.periods]
         sections.append(self.build_totals_section(rows_by_period))
         day = period.last if "au" in self.request.GET else today()
         partial_boards = [board for board in compared if comparison.missing[board] != comparison.surplus]
@@ -331,28 +363,30 @@ class ActivityView(reports.ReportView):
             "Tous les chiffres transmis, comparables ou non", ["Mesure", *PERIOD_HEADINGS], table_rows
         )
 
+    def describe_board(self, row: Any) -> list[str | None]:
+        """Return the exported cells on the board of a row of `list_rows()`, as it was on that day."""
+        if not row.board:
+            return ["", DECLARED_GAP_LABEL, "", "", ""]
+        state = self.get_state(row)
+        return [
+            state.board.reference,
+            state.board.title,
+            str(state.facility),
+            state.facility.department_id,
+            ", ".join(site.label for site in state.sites),
+        ]
+
     def get_export_table(self):
         """Return one row per meeting of each period, with whether the comparison counts it."""
         sides = [self.list_rows(period) for period in self.comparison.periods]
         centre_ids = {self.get_centre_id(meeting) for meeting in chain(*sides)}
         centres = Organisation.objects.in_bulk(centre_ids - {None})
-        descriptions = {
-            key: [
-                board.reference,
-                board.title,
-                str(board.organisation),
-                board.organisation.department_id,
-                ", ".join(site.label for site in board.site_list),
-            ]
-            for key, board in self.boards.items()
-        }
-        descriptions[None] = ["", DECLARED_GAP_LABEL, "", "", ""]
         compared = set(self.comparison.compare(self.measure, self.scope.boards).boards)
         rows = []
         names = ("Étudiée", "Référence")
         for name, period, meetings in zip(names, self.comparison.periods, sides, strict=True):
             for meeting in meetings:
-                description = descriptions[meeting.board]
+                description = self.describe_board(meeting)
                 centre = str(centres.get(self.get_centre_id(meeting), ""))
                 counts = [getattr(meeting, field) for field in COUNT_HEADINGS]
                 is_compared = (

@@ -106,8 +106,11 @@ class YearMeasurements:
 
     @cached_property
     def _respondent_counts(self) -> dict[str, int]:
-        """How many organisations of the region each kind of respondent stands for."""
-        return {kind: get_expected_organisations(kind).count() for kind in Indicator.Respondents.values}
+        """How many organisations of the region each kind of respondent stood for that year."""
+        return {
+            kind: get_expected_organisations(kind, self.year.day).count()
+            for kind in Indicator.Respondents.values
+        }
 
     @property
     def _stored_name(self) -> str:

@@ -1,5 +1,6 @@
 """Indicators, their definitions, their values and their targets."""
 
+from datetime import date
 from typing import Any, Self
 
 from django.core.validators import MaxValueValidator, MinValueValidator, RegexValidator
@@ -8,7 +9,7 @@ from django.db.models import Q
 from django.urls import reverse
 
 from association.groups.models import GroupMeeting
-from association.organisations.models import Organisation, Partnership
+from association.organisations.models import Organisation, Partnership, TumourSite
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from cms.backoffice.fields import validate_plausible_date
 from cms.core.account_field import account_field
@@ -127,12 +128,12 @@ class Indicator(models.Model):
         return reverse("indicator:inspect", args=[self.pk])
 
 
-def get_expected_organisations(kind: str) -> models.QuerySet[Organisation]:
-    """Return the open organisations that an Indicator.Respondents value designates today."""
-    organisations = Organisation.objects.open()
+def get_expected_organisations(kind: str, on: date | None = None) -> models.QuerySet[Organisation]:
+    """Return the open organisations that an Indicator.Respondents value designates, by default today."""
+    organisations = Organisation.objects.open(on)
     if kind == Indicator.Respondents.CENTRES:
         return organisations.filter(type__code=CENTRE_TYPE_CODE)
-    return organisations.authorised().exclude(type__code=CENTRE_TYPE_CODE)
+    return organisations.authorised(on).exclude(type__code=CENTRE_TYPE_CODE)
 
 
 class Definition(models.Model):
@@ -270,3 +271,20 @@ class Target(models.Model):
     def validations(self) -> str:
         """The authorities that validated the target, such as « ARS et INCa »."""
         return " et ".join(name for name, day in (("ARS", self.ars_on), ("INCa", self.inca_on)) if day)
+
+
+class OpenTrialCount(models.Model):
+    """How many trials were open for a tumour site at the end of a year. Trials keep no history."""
+
+    year = year_field()
+    site = models.ForeignKey(TumourSite, models.CASCADE, related_name="+", verbose_name="localisation")
+    count = models.PositiveIntegerField("essais ouverts")
+
+    class Meta:
+        verbose_name = "nombre d’essais ouverts en fin d’année"
+        verbose_name_plural = "nombres d’essais ouverts en fin d’année"
+        default_permissions = ()
+        constraints = [models.UniqueConstraint(fields=["year", "site"], name="open_trials_once_a_year")]
+
+    def __str__(self) -> str:
+        return f"{self.site}, {self.year}"

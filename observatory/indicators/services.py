@@ -19,8 +19,16 @@ from observatory.indicators.curves import CURVE_YEARS
 from observatory.indicators.figures import IndicatorFigure, YearMeasurements, as_value
 from observatory.indicators.rules import RATIO_UNITS, Value
 from observatory.indicators.sources import INDICATOR_SOURCES, SNAPSHOT_CODES
+from observatory.indicators.sources.care_offer import OPEN_TRIALS_CODE, count_open_trials_by_site
 from observatory.indicators.sources.year import ReportingYear
-from observatory.models import Definition, Indicator, IndicatorValue, ObservatorySettings, Target
+from observatory.models import (
+    Definition,
+    Indicator,
+    IndicatorValue,
+    ObservatorySettings,
+    OpenTrialCount,
+    Target,
+)
 from observatory.reports.content import serialize_figure
 
 if TYPE_CHECKING:
@@ -134,6 +142,7 @@ def set_target(
     )
 
 
+@transaction.atomic
 def snapshot_year_end_values() -> None:
     """In the first week of January, record for the past year the figures that cannot be computed later."""
     if today().month > 1 or today().day > 7:
@@ -150,6 +159,11 @@ def snapshot_year_end_values() -> None:
                 status=IndicatorValue.Status.KNOWN,
                 value=value,
                 source=f"État du site au {french_date(today())}",
+            )
+        if value and indicator.code == OPEN_TRIALS_CODE:
+            OpenTrialCount.objects.bulk_create(
+                OpenTrialCount(year=year, site=site, count=count)
+                for site, count in count_open_trials_by_site().items()
             )
 
 

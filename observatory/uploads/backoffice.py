@@ -19,7 +19,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from observatory.activity import rules
 from observatory.activity.backoffice import PublishBulletinView
-from observatory.activity.centres import get_centre_on, load_centre_histories
+from observatory.activity.history import load_histories
 from observatory.activity.series import RECENT_FORTNIGHT_COUNT
 from observatory.activity.services import get_due_fortnight, get_submission_status
 from observatory.models import Extract
@@ -110,10 +110,8 @@ class ExtractDetailView(RecordInspectView):
 
     def get_sections(self):
         boards = self.object.boards.select_related("organisation", "centre")
-        histories = load_centre_histories(boards)
-        rows = [
-            [str(board), get_centre_on(histories[board.pk], self.object.last_on) or ""] for board in boards
-        ]
+        histories = load_histories(boards)
+        rows = [[str(board), histories[board.pk].on(self.object.last_on).centre or ""] for board in boards]
         sections = super().get_sections()
         remaining = regional.drop_settled(self.object.get_differences())
         if differences := regional.build_difference_rows(remaining):
@@ -191,10 +189,11 @@ class QualityReport(reports.ReportView):
         due = get_due_fortnight()
         delivered = defaultdict(list)
         status = get_submission_status(due, boards)
-        histories = load_centre_histories(status)
+        histories = load_histories(status)
         end = rules.last_day(due)
         for board, is_delivered in status.items():
-            delivered[get_centre_on(histories[board.pk], end) or board.organisation].append(is_delivered)
+            state = histories[board.pk].on(end)
+            delivered[state.centre or state.facility].append(is_delivered)
         rows = [
             [
                 str(submitter),

@@ -11,7 +11,7 @@ from django.utils.timezone import make_aware
 
 from care.models import BoardSession, TumorBoard
 from observatory.activity import rules
-from observatory.activity.centres import get_centre_on, load_centre_histories
+from observatory.activity.history import load_histories
 from observatory.activity.series import RECENT_FORTNIGHT_COUNT
 from observatory.models import FortnightTotal, ObservatorySettings
 
@@ -101,15 +101,16 @@ def get_submission_quality(
     deadline_days = ObservatorySettings.current().delivery_days
     by_group: dict[Model, SubmissionQuality] = defaultdict(SubmissionQuality)
     boards = boards.select_related("organisation", "centre")
-    histories = load_centre_histories(boards)
+    histories = load_histories(boards)
     for board in boards:
         for number in fortnights:
             key = (board.pk, number)
             day = rules.last_day(number)
             has_started = board.pk in since and since[board.pk] <= number
-            if not has_started or (key not in totals and board.is_paused(day)):
+            if not has_started or (key not in totals and histories[board.pk].is_paused(day)):
                 continue
-            submitter = get_centre_on(histories[board.pk], day) or board.organisation
+            state = histories[board.pk].on(day)
+            submitter = state.centre or state.facility
             quality = by_group[board if by_board else submitter]
             quality.expected += 1
             if total := totals.get(key):

@@ -5,14 +5,17 @@ from datetime import date, timedelta
 import pytest
 from django.test import RequestFactory
 from django.urls import reverse
+from django.utils.html import strip_tags
 
 from association.people.models import User
 from care.boards.services.centres import update_board_centres
+from care.boards.services.former_values import forget_former_values
 from care.entries.services.changes import propose
-from care.models import CentreAttachment, Change, TumorBoard
+from care.models import CentreAttachment, FormerValue, TumorBoard
 from observatory.activity import rules
-from observatory.activity.centres import get_centre_on, load_centre_histories
+from observatory.activity.history import load_monitored_histories
 from observatory.activity.series import FortnightlySeries
+from observatory.activity.services import build_next_bulletin
 from observatory.activity.views import ActivityView
 from observatory.indicators import grid
 from observatory.indicators.figures import YearlyFigures
@@ -25,6 +28,7 @@ from tests.care import factories as care_factories
 from tests.care.helpers import freeze_on_first_of_march, normalise_spaces
 from tests.observatory import factories as observatory_factories
 from tests.observatory.helpers import get_figure
+from tests.public_site import make_territory
 from tests.shared_fixtures import shared_fixture
 
 FIRST = date(2024, 12, 30)
@@ -162,13 +166,15 @@ def test_board_given_to_another_centre_leaves_its_past_unless_staff_correct_it(c
     before = [get_cases_by_centre(year) for year in (2025, 2026)]
     for centre in (c, a, c):
         propose(entry=board, values={"centre": centre.pk}, checked=True)
-    Change.objects.update(decided_on=date(2027, 1, 1))
+    FormerValue.objects.update(end_on=date(2027, 1, 1))
     assert [get_cases_by_centre(year) for year in (2025, 2026)] == before
-    history = load_centre_histories([TumorBoard.objects.get(pk=board.pk)])[board.pk]
+    history = load_monitored_histories()[board.pk]
     days = date(2026, 6, 30), date(2026, 12, 31), date(2027, 1, 1)
-    assert [get_centre_on(history, day) for day in days] == [a, b, c]
+    assert [history.on(day).centre for day in days] == [a, b, c]
 
-    admin_client.post(reverse("tumorboard:corriger-3c", args=[board.pk]))
+    admin_client.post(
+        reverse("tumorboard:corriger-le-passe", args=[board.pk]), {"mistakes": FormerValue.objects.get().pk}
+    )
     assert get_cases_by_centre(2026) == {a.pk: before[1][a.pk], c.pk: before[1][b.pk] + before[1][c.pk]}
 
 
@@ -185,3 +191,71 @@ def test_quality_counts_each_fortnight_for_the_centre_of_its_time(centres):
     a, b, _ = centres
     quality = get_submission_quality(TumorBoard.objects.all(), rules.get_fortnight(MOVE) + 1)
     assert [quality[centre].expected for centre in (a, b)] == [10, 2]
+
+
+def read_cases_by(heading, year=2026):
+    """Return the cases of each group in the report, once the screen is seen to give the same."""
+    tables = {table.title: table.rows for table in get_board_tables(ReportingYear(year))}
+    printed = {row.name: row.cases for row in tables[f"Activité des RCP par {heading}"] if row.cases}
+    context, _ = open_activity(f"/?du={year}-01-01&au={year}-12-31")
+    (section,) = [section for section in context["sections"] if section.heading.endswith(f"par {heading}")]
+    assert {strip_tags(row[0]): add_up([row[1]]) for row in section.rows} == printed
+    return printed
+
+
+def create_breast_board():
+    make_territory()
+    board = care_factories.create_entry(sites=["senologie"])
+    meetings = [(board, date(2026, 3, 5), 260), (board, date(2026, 9, 3), 200)]
+    observatory_factories.record_extract(meetings, date(2026, 1, 1), date(2026, 12, 31))
+    return board
+
+
+def test_new_organ_and_new_facility_leave_the_past_unless_staff_correct_it(db):
+    board = create_breast_board()
+    former_facility = str(board.organisation)
+    values = {
+        "sites": care_factories.get_tumour_site_ids("senologie", "gynecologie"),
+        "organisation": care_factories.create_facility(**care_factories.MENDE).pk,
+    }
+    propose(entry=board, values=values, checked=True)
+    care_factories.validate_changes()
+    assert read_cases_by("localisation") == {"Sénologie": 460}
+    assert read_cases_by("département") == {"Haute-Garonne": 460}
+    _, rows = open_activity("/?du=2026-01-01&au=2026-12-31&perimetre=localisation-senologie")
+    assert [(row["Localisations"], row["Établissement"], row["Département"]) for row in rows] == [
+        ("Sénologie", former_facility, "31")
+    ] * 2
+
+    FormerValue.objects.update(end_on=MOVE)
+    assert read_cases_by("localisation") == {"Sénologie": 260, "Plusieurs localisations": 200}
+    forget_former_values(board=board, mistakes=FormerValue.objects.filter(field="sites"))
+    assert read_cases_by("localisation") == {"Plusieurs localisations": 460}
+    assert read_cases_by("département") == {"Haute-Garonne": 260, "Lozère": 200}
+
+
+def test_board_does_not_inherit_the_former_centre_of_its_new_facility(centres):
+    _, b, _ = centres
+    before = get_cases_by_centre(2026)
+    board = TumorBoard.objects.get(centre=None)
+    propose(
+        entry=board, values={"organisation": TumorBoard.objects.get(centre=b).organisation_id}, checked=True
+    )
+    care_factories.validate_changes()
+    assert get_cases_by_centre(2026) == before
+
+
+def test_new_suspension_leaves_the_coverage_of_the_year_of_the_last_one(centres):
+    board = TumorBoard.objects.get(centre=centres[2])
+    TumorBoard.objects.filter(pk=board.pk).update(suspended_from=FIRST, suspended_until=date(2026, 11, 1))
+    before = get_figure("rcp.dossiers").reading.coverage.text
+    propose(entry=board, values={"suspended_from": "2027-08-01", "suspended_until": None}, checked=True)
+    assert get_figure("rcp.dossiers").reading.coverage.text == before
+
+
+@pytest.mark.usefixtures("centres")
+def test_public_bulletin_gives_the_cases_of_the_screen():
+    published = {row["fortnight"]: row["cases"] for row in build_next_bulletin().figures["rows"]}
+    number = rules.get_fortnight(FIRST + timedelta(3 + 28 * 20))
+    _, rows = open_activity(f"/?du={rules.first_day(number)}&au={rules.last_day(number)}")
+    assert add_up(row["Dossiers"] for row in rows if row["Période"] == "Étudiée") == published[number] == 37

@@ -11,6 +11,8 @@ from association.governance.models import Body, Seat
 from care.models import CareService, DccDeployment, Trial
 from cms.core.rich_text import html_to_text
 from observatory.indicators.services import set_target, snapshot_year_end_values
+from observatory.indicators.sources.care_offer import get_trial_tables
+from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Annex, Chapter, Highlight, Indicator, IndicatorValue, ObservatoryPage
 from observatory.reports import rendering
 from observatory.reports.content import EditionContent
@@ -177,6 +179,22 @@ def test_first_draft_counts_the_published_trials_that_recruit():
     rows = get_printed_chapter("essais")["tables"][0]["rows"]
     assert [normalise_spaces(" ".join(row)) for row in rows] == ["Thorax 2 essais", "Digestif 1 essai"]
     assert get_figure("essais.ouverts").before == ""
+
+
+def test_trials_of_a_past_year_are_those_of_its_end(clock):
+    follow_only("essais")
+    open_report(year=2027)
+    facility = care_factories.create_facility()
+    create_trial(organs=["thorax"], facility=facility)
+    clock.move_to(care_factories.local_datetime(2028, 1, 2, 9).timestamp())
+    snapshot_year_end_values()
+    Trial.objects.update(state="hidden")
+    create_trial(organs=["digestif"], facility=facility)
+    create_trial(organs=["digestif"], facility=facility)
+    snapshot_year_end_values()
+    [table] = get_trial_tables(ReportingYear(2027))
+    assert [normalise_spaces(" ".join(row)) for row in table.rows] == ["Thorax 1 essai"]
+    assert get_figure("essais.ouverts", 2027).text == "1"
 
 
 def test_first_draft_claims_neither_targets_nor_a_page_of_trials_that_do_not_exist():

@@ -3,7 +3,6 @@
 from django.db import models
 from django.db.models import Q
 
-from association.organisations.models import Organisation
 from care.entries.models.entries import Entry
 from cms.core.account_field import account_field
 from cms.core.dated import today
@@ -45,8 +44,6 @@ class Change(models.Model):
         value: The requested value, serialized as in entries/values.py.
         before: The old value, as displayed to the person who decides.
         after: The requested value, as displayed to the person who decides.
-        former_centre: For a change of a board's 3C, the one that keeps its activity until `decided_on`. It is
-            None if the facility's attachments date the change, or if staff declared that 3C an error.
     """
 
     class State(models.TextChoices):
@@ -68,10 +65,6 @@ class Change(models.Model):
     value = models.JSONField(null=True)
     before = models.TextField("avant", blank=True)
     after = models.TextField("après", blank=True)
-    former_centre = models.ForeignKey(
-        Organisation, models.PROTECT, null=True, editable=False, related_name="lost_board_changes",
-        verbose_name="3C précédent",
-    )  # fmt: skip
     state = models.CharField("statut", max_length=10, choices=State)
     proposed_on = models.DateField("demandée le", default=today)
     proposed_by = account_field("demandée par")

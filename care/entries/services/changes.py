@@ -16,6 +16,7 @@ from django.utils.crypto import get_random_string
 
 from association.organisations.models import Organisation
 from association.records.names import slug_for
+from care.boards.services.former_values import keep_former_values
 from care.boards.services.sessions import plan_sessions
 from care.entries.services.contacts import notify_refused_changes
 from care.entries.values import (
@@ -162,7 +163,6 @@ def propose(*, entry: Entry, values: dict[str, object], checked: bool, user: Use
             immediate_values[name] = value
         elif value != base_values[name]:
             change = Change(entry=entry, field=name, value=value, state=State.PROPOSED, proposed_by=user)
-            change.former_centre_id = cast(int | None, base_values[name]) if name == "centre" else None
             set_display_texts(change, entry, base_values)
             immediate_values |= _approve(change, entry, sent) if checked else {}
             change.save()
@@ -260,7 +260,7 @@ def apply_decisions(entry: Entry, lines: list[Change], on: date) -> None:
     if accepted or (is_refused and entry.is_provisional):
         entry.validated_on = None if is_refused else on
         entry.is_provisional = False
-        _save_entry(entry, {line.field: line.value for line in accepted if line.field})
+        _save_entry(entry, {line.field: line.value for line in accepted if line.field}, on)
     if entry.validated_on is None:
         apply_changes_to_draft(entry)
 
@@ -320,7 +320,9 @@ def request_opening(entry: Entry, checked: bool, user: User | None) -> None:
         opening.save()
 
 
-def _save_entry(entry: Entry, values: dict[str, object]) -> None:
+def _save_entry(entry: Entry, values: dict[str, object], on: date | None = None) -> None:
+    if entry.pk and isinstance(entry, TumorBoard):
+        keep_former_values(entry, values, on or today())
     if entry.pk and entry.validated_on is None and "title" in values:
         entry.slug = make_entry_slug(str(values["title"]), entry.organisation)
     if values.keys() - set(entry.STAFF_FIELDS):

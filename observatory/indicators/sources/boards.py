@@ -2,12 +2,11 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection
+from datetime import date
 from decimal import Decimal
 from typing import Any, NamedTuple, cast
 
-from django.db import models
-from django.db.models import Case, Count, F, Min, Q, Sum, When
-from django.db.models.functions import Coalesce
+from django.db.models import F
 from django.utils.text import capfirst
 
 from association.organisations.models import Organisation
@@ -15,7 +14,8 @@ from care.models import TumorBoard
 from cms.core.dated import today
 from cms.core.french import format_thousands
 from observatory.activity import rules
-from observatory.activity.centres import get_centre_on, get_meetings_with_centre, load_centre_histories
+from observatory.activity.history import BoardHistory, BoardState, load_monitored_histories
+from observatory.activity.meetings import list_meetings, sum_column
 from observatory.activity.rules import MIN_COVERAGE, describe_same_boards
 from observatory.configuration import ObservatorySettings
 from observatory.indicators.measurements import get_whole_year_values
@@ -24,7 +24,6 @@ from observatory.indicators.rules import Coverage, Value, YearOnYearComparison
 from observatory.indicators.small_counts import MASKED_LABEL, get_suppressed_cells
 from observatory.indicators.sources.results import Ratio, ReportTable
 from observatory.indicators.sources.year import ReportingYear, get_recorded_lines
-from observatory.uploads.directory import get_monitored_boards
 from observatory.uploads.models import FortnightTotal
 from observatory.uploads.rules.counts import Counts
 
@@ -43,22 +42,33 @@ COUNT_FIELDS_BY_FIGURE: dict[str, tuple[str, str | None]] = {
 DECLARED_FIGURES = {"rcp.seances": "meetings", "rcp.dossiers": "cases", "rcp.premieres": "first"}
 DECLARED_GAP_LABEL = "Écart avec les totaux annuels déclarés par les 3C"
 INCIDENCE_CODE = "cancers.incidence"
-#: The board id under which the gap of a declared total is counted.
-NO_BOARD = 0
 MAX_NAMED_BOARDS = 3
+#: For each kind of breakdown, its name in the report and the row of the boards that have no such group.
+BREAKDOWNS = {
+    "localisation": ("localisation", "Non précisé"),
+    "departement": ("département", "Non précisé"),
+    "3c": ("3C", "Sans 3C"),
+}
+
+
+def _get_histories(year: ReportingYear) -> dict[int, BoardHistory]:
+    return load_monitored_histories()
 
 
 def _get_board_sums(year: ReportingYear) -> list[dict]:
-    """Return a year's sums, grouped by board and by the 3C that it belonged to on the day of the meeting."""
-    sums: dict[str, Count | Sum] = {"lines": Count("pk")}
-    for name, (column, denominator) in COUNT_FIELDS_BY_FIGURE.items():
-        both = Q(**{f"{field}__isnull": False for field in (column, denominator) if field})
-        sums[f"n_{name}"] = Sum(column, filter=both)
-        sums[f"with_{name}"] = Count("pk", filter=both)
-        if denominator:
-            sums[f"d_{name}"] = Sum(denominator, filter=both)
-    rows = get_meetings_with_centre().filter(on__year=year.number).exclude(meetings=0)
-    return list(rows.values("board", "board__organisation", "centre").annotate(**sums).order_by())
+    """Return a year's sums, grouped by board and by its `state` on the day of the meeting."""
+    by_state = defaultdict(list)
+    for meeting in list_meetings(date(year.number, 1, 1), date(year.number, 12, 31)):
+        if meeting.on.year == year.number and meeting.meetings != 0:
+            by_state[year.cached(_get_histories)[meeting.board].on(meeting.on)].append(meeting)
+    rows = []
+    for state, meetings in by_state.items():
+        row = {"state": state, "board": state.board.pk, "centre": state.centre_id, "lines": len(meetings)}
+        for name, (column, denominator) in COUNT_FIELDS_BY_FIGURE.items():
+            sums = sum_column(meetings, column, denominator)
+            row |= {f"with_{name}": sums.rows, f"n_{name}": sums.total, f"d_{name}": sums.denominator}
+        rows.append(row)
+    return rows
 
 
 def _compute_count(rows: list[dict], name: str, min_share: float = MIN_COVERAGE) -> int | None:
@@ -107,7 +117,7 @@ def explain_missing_total(name: str, year: ReportingYear) -> str:
 def get_grouped_totals(
     year: ReportingYear, name: str, by: str = "centre", min_share: float = MIN_COVERAGE
 ) -> dict[int, int | Ratio]:
-    """Return the known totals of a figure, by id of "centre" (3C), "board" or "board__organisation"."""
+    """Return the known totals of a figure, by id of "centre" (3C) or "board"."""
     groups = defaultdict(list)
     for row in year.cached(_get_board_sums):
         groups[row[by]].append(row)
@@ -122,10 +132,12 @@ def get_declared_gaps(year: ReportingYear) -> dict[int, dict[str, int]]:
     """
     gaps: dict[int, dict[str, int]] = defaultdict(dict)
     for key, code in Indicator.objects.filter(code__in=DECLARED_FIGURES).values_list("pk", "code"):
+        declared = get_whole_year_values(year.cached(get_recorded_lines)[key])
+        if not declared:
+            continue
         name = DECLARED_FIGURES[code]
         counted = cast(dict[int, int], get_grouped_totals(year, name, min_share=0))
         field, _ = COUNT_FIELDS_BY_FIGURE[name]
-        declared = get_whole_year_values(year.cached(get_recorded_lines)[key])
         for centre, value in declared.items():
             gaps[centre][field] = int(value.numerator) - counted.get(centre, 0)
     return dict(gaps)
@@ -157,43 +169,40 @@ def _settled_until(year: ReportingYear) -> int:
     return rules.get_last_ended_fortnight(today(), ObservatorySettings.current().settling_days + 1)
 
 
-def count_fortnights(year: ReportingYear) -> dict[tuple[int, int | None], list[bool]]:
-    """Say whether each expected fortnight was received, by (board id, id of its 3C at the time).
+def count_fortnights(year: ReportingYear) -> dict[BoardState, list[bool]]:
+    """Say whether each expected fortnight was received, by the state of its board at the time.
 
     Boards that never submitted are included, unless they were closed or suspended all year, or joined the
     directory later. For a year before the directory began, all its boards are expected.
     """
     deliveries = year.cached(_get_submitted_totals)
-    counts: dict = {(row["board"], row["centre"]): [] for row in year.cached(_get_board_sums)}
-    known = {board for board, _ in (*deliveries, *counts)}
+    counts: dict[BoardState, list[bool]] = {row["state"]: [] for row in year.cached(_get_board_sums)}
+    known = {board for board, _ in deliveries} | {state.board.pk for state in counts}
     ends = {number: rules.last_day(number) for number in _fortnights(year)}
-    boards = get_monitored_boards().select_related("organisation", "centre")
-    histories = load_centre_histories(boards)
-    has_directory = any(board.opened_on <= year.day for board in boards)
-    for board in boards:
-        if has_directory and board.opened_on > year.day and board.pk not in known:
+    histories = year.cached(_get_histories)
+    has_directory = any(history.board.opened_on <= year.day for history in histories.values())
+    for board, history in histories.items():
+        if has_directory and history.board.opened_on > year.day and board not in known:
             continue
         for number, end in ends.items():
-            is_received = (board.pk, number) in deliveries
-            if is_received or not board.is_paused(end):
-                centre = get_centre_on(histories[board.pk], min(end, year.day))
-                centre_id = centre.pk if centre else None
-                counts.setdefault((board.pk, centre_id), []).append(is_received)
+            is_received = (board, number) in deliveries
+            if is_received or not history.is_paused(end):
+                counts.setdefault(history.on(min(end, year.day)), []).append(is_received)
     return counts
 
 
 def _describe_coverage(
-    year: ReportingYear, keys: Collection[tuple[int, int | None]], returned_by: Collection[int] = ()
+    year: ReportingYear, states: Collection[BoardState], returned_by: Collection[int] = ()
 ) -> Coverage:
     """Describe the fortnights received from some keys of `count_fortnights`."""
     counts = year.cached(count_fortnights)
     fortnights = []
-    for board, centre in keys:
-        is_declared = centre in returned_by
-        fortnights += [(board, is_received or is_declared) for is_received in counts[board, centre]]
+    for state in states:
+        is_declared = state.centre_id in returned_by
+        fortnights += [(state.board.pk, is_received or is_declared) for is_received in counts[state]]
     received = sum(1 for _, is_received in fortnights if is_received)
     expected = len(fortnights)
-    boards = {board for board, _ in keys}
+    boards = {state.board.pk for state in states}
     covered = {board for board, is_received in fortnights if is_received}
     share = rules.format_coverage(received, expected)
     text = (
@@ -228,9 +237,9 @@ def get_coverage(year: ReportingYear, returned_by: Collection[int] = ()) -> Cove
 def get_coverage_by_centre(year: ReportingYear) -> dict[int | None, Coverage]:
     """Say, for each 3C, how many fortnights of the boards that it had at the time its total covers."""
     by_centre = defaultdict(list)
-    for board, centre in year.cached(count_fortnights):
-        by_centre[centre].append((board, centre))
-    return {centre: _describe_coverage(year, keys) for centre, keys in by_centre.items()}
+    for state in year.cached(count_fortnights):
+        by_centre[state.centre_id].append(state)
+    return {centre: _describe_coverage(year, states) for centre, states in by_centre.items()}
 
 
 def compare_fortnights(
@@ -294,11 +303,9 @@ class ActivityRow(NamedTuple):
         return f"{self.name} (couverture : {self.coverage})"
 
 
-def _build_gap_row(centre: int, gap: dict[str, int]) -> dict:
+def _build_gap_row(gap: dict[str, int]) -> dict:
     """Return the gap of a 3C's declared totals in the shape of a row of `_get_board_sums`."""
     return {
-        "board": NO_BOARD,
-        "centre": centre,
         "lines": 0,
         "n_meetings": gap.get("meetings"),
         "n_cases": gap.get("cases"),
@@ -307,24 +314,26 @@ def _build_gap_row(centre: int, gap: dict[str, int]) -> dict:
     }
 
 
-def _break_down_activity(
-    year: ReportingYear, get_name: Callable[[int, int | None], str]
-) -> list[ActivityRow]:
-    """Return the activity of each group of boards, the most cases first.
+def _get_group_name(state: BoardState, kind: str) -> str:
+    _, unknown = BREAKDOWNS[kind]
+    return state.groups[kind].label if kind in state.groups else unknown
 
-    Args:
-        get_name: Gives the group of a board id, which may be NO_BOARD, and a 3C id.
-    """
+
+def _break_down_activity(year: ReportingYear, kind: str) -> list[ActivityRow]:
+    """Return the activity of each group of boards, the most cases first. `kind` is a key of BREAKDOWNS."""
     groups = defaultdict(list)
     fortnights: dict[str, list[bool]] = defaultdict(list)
     declared = year.cached(get_declared_gaps)
-    gap_rows = [_build_gap_row(centre, gap) for centre, gap in declared.items() if any(gap.values())]
-    for row in [*year.cached(_get_board_sums), *gap_rows]:
-        groups[get_name(row["board"], row["centre"])].append(row)
-    for (board, centre), received in year.cached(count_fortnights).items():
-        name = get_name(board, centre)
-        is_declared = "cases" in declared.get(centre, ()) and get_name(NO_BOARD, centre) == name
-        fortnights[name] += [is_declared or is_received for is_received in received]
+    centres = Organisation.objects.in_bulk(declared) if kind == "3c" else {}
+    for row in year.cached(_get_board_sums):
+        groups[_get_group_name(row["state"], kind)].append(row)
+    for centre, gap in declared.items():
+        if any(gap.values()):
+            groups[str(centres.get(centre, DECLARED_GAP_LABEL))].append(_build_gap_row(gap))
+    declaring = {centre for centre in centres if "cases" in declared[centre]}
+    for state, received in year.cached(count_fortnights).items():
+        is_declared = state.centre_id in declaring
+        fortnights[_get_group_name(state, kind)] += [is_declared or is_received for is_received in received]
     cases = {name: _compute_count(groups[name], "cases", min_share=0) for name in {*fortnights, *groups}}
     hidden = get_suppressed_cells({name: abs(count) for name, count in cases.items() if count})
     names = sorted(
@@ -343,13 +352,8 @@ def _break_down_activity(
 
 def get_board_tables(year: ReportingYear) -> list[ReportTable]:
     """Return the map of the boards, and their activity by cancer site, department and 3C."""
-    boards = TumorBoard.objects.filter(pk__in=[board for board, _ in year.cached(count_fortnights)])
-    names = boards.annotate(site_count=Count("sites"), site=Min("sites__label")).values_list(
-        "pk",
-        Case(When(site_count=1, then="site"), default=models.Value("Plusieurs localisations")),
-        Coalesce("organisation__department__name", models.Value("Non précisé")),
-    )
-    by_department = Counter(department for _, department in year.cached(_get_running_boards))
+    running = year.cached(_get_running_boards)
+    by_department = Counter(_get_group_name(state, "departement") for state in running)
     tables = [
         ReportTable(
             "RCP de l’annuaire, par département",
@@ -363,20 +367,7 @@ def get_board_tables(year: ReportingYear) -> list[ReportTable]:
         or Indicator.objects.filter(code="rcp.dossiers", public=False).exists()
     ):
         return tables
-    declared = year.cached(get_declared_gaps)
-    centre_ids = {centre for _, centre in year.cached(count_fortnights)}
-    centres = Organisation.objects.filter(pk__in={*declared, *centre_ids})
-    name_by_centre = dict(centres.values_list("pk", "display_name"))
-    site_by_board = {NO_BOARD: DECLARED_GAP_LABEL}
-    department_by_board = {NO_BOARD: DECLARED_GAP_LABEL}
-    for board_id, site, department in names:
-        site_by_board[board_id] = site
-        department_by_board[board_id] = department
-    activity = {
-        "localisation": _break_down_activity(year, lambda board, _: site_by_board[board]),
-        "département": _break_down_activity(year, lambda board, _: department_by_board[board]),
-        "3C": _break_down_activity(year, lambda _, centre: name_by_centre.get(centre, "Sans 3C")),
-    }
+    activity = {heading: _break_down_activity(year, kind) for kind, (heading, _) in BREAKDOWNS.items()}
     by_site = activity["localisation"]
     drawn = [row for row in by_site if isinstance(row.cases, int) and row.name != DECLARED_GAP_LABEL]
     bars = [(row.bar_label, row.cases) for row in drawn]
@@ -397,24 +388,22 @@ def get_board_tables(year: ReportingYear) -> list[ReportTable]:
     return tables
 
 
-def _get_running_boards(year: ReportingYear) -> list[tuple[bool, str]]:
-    """Return `uses_dcc` and the department of each board that is running on the last day counted.
+def _get_running_boards(year: ReportingYear) -> list[BoardState]:
+    """Return the validated boards that are running on the last day counted, as they were then.
 
     As in `count_fortnights`, a board that joined the directory later is included if it has counts that year.
     """
     counted = {row["board"] for row in year.cached(_get_board_sums)}
     counted |= {board for board, _ in year.cached(_get_submitted_totals)}
-    listed = (
-        TumorBoard.objects.validated()
-        .running(year.day)
-        .filter(Q(opened_on__lte=year.day) | Q(pk__in=counted))
-    )
-    department = Coalesce("organisation__department__name", models.Value("Non précisé"))
-    rows = listed.values_list("uses_dcc", department, "opened_on")
-    has_directory = any(opened_on <= year.day for _, _, opened_on in rows)
-    if not has_directory:
-        return []
-    return [(uses_dcc, department_name) for uses_dcc, department_name, _ in rows]
+    listed = [
+        history.on(year.day)
+        for board, history in year.cached(_get_histories).items()
+        if history.board.validated_on
+        and not history.is_closed(year.day)
+        and (history.board.opened_on <= year.day or board in counted)
+    ]
+    has_directory = any(state.board.opened_on <= year.day for state in listed)
+    return listed if has_directory else []
 
 
 def count_boards(year: ReportingYear) -> int | None:
@@ -429,7 +418,7 @@ def get_computerised_ratio(year: ReportingYear) -> Ratio | None:
     boards = year.cached(_get_running_boards)
     if year.is_over:
         return None
-    computerised = sum(1 for uses_dcc, _ in boards if uses_dcc)
+    computerised = sum(1 for state in boards if state.board.uses_dcc)
     return Ratio(computerised, len(boards))
 
 

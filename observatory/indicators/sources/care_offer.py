@@ -4,12 +4,16 @@ from __future__ import annotations
 
 from collections import Counter
 
+from association.organisations.models import TumourSite
 from care.care_services.kinds import SERVICE_KINDS_BY_CODE
 from care.models import CareService, DccDeployment, Trial
 from cms.core.dated import today
 from cms.core.french import format_count, french_date
+from observatory.indicators.models import IndicatorValue, OpenTrialCount
 from observatory.indicators.sources.results import ReportTable
 from observatory.indicators.sources.year import ReportingYear
+
+OPEN_TRIALS_CODE = "essais.ouverts"
 
 
 def _is_recent(year: ReportingYear) -> bool:
@@ -80,9 +84,24 @@ def count_open_trials(year: ReportingYear) -> int | None:
     return published.recruiting().count()
 
 
+def _counts_todays_trials(year: ReportingYear) -> bool:
+    """Tell whether today's trials stand for a year. A past one that has its own number does without them."""
+    if not year.is_over:
+        return True
+    recorded = IndicatorValue.objects.current().filter(
+        indicator__code=OPEN_TRIALS_CODE, year=year.number, organisation=None
+    )
+    return _is_recent(year) and not recorded.exclude(status=IndicatorValue.Status.WITHDRAWN).exists()
+
+
+def count_open_trials_by_site() -> dict[TumourSite, int]:
+    links = Trial.tumour_sites.through.objects.filter(trial__in=Trial.objects.public().recruiting())
+    return Counter(link.tumoursite for link in links.select_related("tumoursite"))
+
+
 def get_trial_warnings(year: ReportingYear) -> list[str]:
     """Say which of the published trials are counted from old data."""
-    if not _is_recent(year):
+    if not year.cached(_counts_todays_trials):
         return []
     warnings = []
     if count := Trial.objects.to_read_again().count():
@@ -95,17 +114,21 @@ def get_trial_warnings(year: ReportingYear) -> list[str]:
 
 
 def get_trial_tables(year: ReportingYear) -> list[ReportTable]:
-    if not _is_recent(year):
-        return []
-    trials = Trial.objects.public().recruiting().exclude(tumour_sites=None)
-    labels = trials.order_by("tumour_sites__label").values_list("tumour_sites__label", flat=True)
-    rows = [(label, format_count(count, "essai")) for label, count in Counter(labels).most_common()]
+    if year.cached(_counts_todays_trials):
+        counts = count_open_trials_by_site()
+        when = "À la date du calcul"
+    else:
+        stored = OpenTrialCount.objects.filter(year=year.number).select_related("site")
+        counts = {row.site: row.count for row in stored}
+        when = f"À la fin de {year.number}"
+    sites = sorted(counts, key=lambda site: (-counts[site], site.label))
+    rows = [(site.label, format_count(counts[site], "essai")) for site in sites]
     return [
         ReportTable(
             "Essais ouverts, par localisation",
             ["Localisation", "Essais"],
             rows,
             display="named_items",
-            note="À la date du calcul. Un essai peut concerner plusieurs localisations.",
+            note=f"{when}. Un essai peut concerner plusieurs localisations.",
         )
     ]

@@ -2,18 +2,15 @@
 
 import pytest
 
-from care.boards.services.centres import forget_former_centres, update_board_centres
-from care.models import Change, TumorBoard
-from cms.core.errors import BusinessRuleError
+from care.boards.services.centres import update_board_centres
+from care.models import FormerValue, TumorBoard
 from tests.care.factories import (
-    LONG_AGO,
     create_centre,
     create_entry,
     create_facility,
     create_secretary,
     days_from_today,
 )
-from tests.care.helpers import read_fields
 from tests.effects import record_effects
 
 pytestmark = pytest.mark.django_db
@@ -31,10 +28,6 @@ def test_board_gets_the_3c_of_its_facility_if_it_has_none_or_the_facility_left_i
     chosen = create_centre()
     hospital_site = create_facility(kind="site", parent=hospital)
     moved = create_entry(organisation=hospital, centre=former)
-    earlier_move = moved.changes.create(
-        field="centre", state="accepted", former_centre=former, proposed_on=LONG_AGO
-    )
-    other_move = moved.changes.create(field="centre", state="accepted", former_centre=chosen)
     expected = {
         moved: current,
         create_entry(organisation=hospital_site, centre=former): current,
@@ -49,21 +42,5 @@ def test_board_gets_the_3c_of_its_facility_if_it_has_none_or_the_facility_left_i
         update_board_centres()
     assert {board: board.centre for board in TumorBoard.objects.all()} == expected
     assert (effects.actions, effects.emails) == (["care.propose"] * 3, [])
-    assert set(Change.objects.exclude(former_centre=None)) == {earlier_move, other_move}
+    assert not FormerValue.objects.exists()
     assert moved not in TumorBoard.objects.visible_to(secretary)
-
-
-def test_correction_forgets_the_former_3c_of_the_decided_changes_only():
-    board = create_entry()
-    former = create_centre()
-    pending = board.changes.create(field="centre", state="proposed", former_centre=former)
-    board.changes.create(field="place", state="accepted", decided_on=LONG_AGO)
-    with pytest.raises(BusinessRuleError, match="Aucun changement"):
-        forget_former_centres(board=board)
-    decided = board.changes.create(
-        field="centre", state="accepted", former_centre=former, decided_on=LONG_AGO
-    )
-    with record_effects() as effects:
-        forget_former_centres(board=board)
-    assert [read_fields(change, "former_centre") for change in (decided, pending)] == [None, former.pk]
-    assert (effects.actions, effects.emails) == (["care.correct_centre"], [])

@@ -103,9 +103,9 @@ class TestPublishedEntry:
                 entry=board, values={"place": "Salle B", "kind": "recours", "cost": ""}, checked=False
             )
         assert read_fields(board, "place", "kind", "changed_on") == ("Salle A", "standard", LONG_AGO)
-        assert list(board.changes.values_list("state", "label", "before", "after", "former_centre")) == [
-            ("proposed", "Lieu", "Salle A", "Salle B", None),
-            ("proposed", "Type", "Standard", "Recours", None),
+        assert list(board.changes.values_list("state", "label", "before", "after")) == [
+            ("proposed", "Lieu", "Salle A", "Salle B"),
+            ("proposed", "Type", "Standard", "Recours"),
         ]
         assert (effects.actions, effects.emails) == (["care.propose"], [])
         assert effects.entries[0].values == {"place": ["Salle A", "Salle B"], "kind": ["Standard", "Recours"]}
@@ -129,7 +129,7 @@ class TestPublishedEntry:
         former = care_factories.create_centre()
         TumorBoard.objects.update(centre=former)
         decide(board, centre=care_factories.create_centre().pk)
-        assert board.changes.get().former_centre == former
+        assert board.former_values.get().organisation == former
 
     def test_repeated_request_does_nothing_and_the_published_value_withdraws_it(self, board):
         board.changes.create(field="kind", value="recours", state="refused", reason="Non")
