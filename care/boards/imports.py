@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Collection
+from typing import Any
 
 from django.apps import apps
 from django.db.models import Q
@@ -20,7 +21,7 @@ from care.facilities.centres import get_centre_id
 from care.models import BoardCode, TumorBoard
 from cms.core.cleaners import clean_email, clean_phone_with_extension
 from cms.imports.columns import SKIP_CELL_MARKER, Column, normalise_label
-from cms.imports.formats import INFO
+from cms.imports.formats import INFO, LineResult
 from cms.imports.models import ImportEffect
 from cms.imports.records import to_json_value
 from cms.imports.widgets import (
@@ -47,9 +48,17 @@ MODALITY_SYNONYMS = {
     "présentiel + visio": "mixte",
     "présentiel et visio": "mixte",
 }
+NEW_BOARD_ANSWER = "nouvelle"
 LINK_PATTERN = re.compile(r"https?://[^\s<>]+")
 
 # The columns of a 3C's spreadsheet, which has one board per row.
+
+
+class BoardReference(EntryReference):
+    """A board's reference, or the answer that a row is a new board, which is cleaned to 0."""
+
+    def clean(self, value: str, row: object = None, **kwargs: object) -> int:
+        return 0 if value == NEW_BOARD_ANSWER else super().clean(value)
 
 
 class HoursWidget(CellWidget):
@@ -110,7 +119,7 @@ def rewrite_hour(text: str) -> str:
 class BoardResource(resources.Resource):
     entry = Column(
         "Référence",
-        widget=EntryReference("R"),
+        widget=BoardReference("R"),
         help="Exemple : R00012. Sans référence, la RCP est identifiée par son nom et son établissement.",
     )
     title = Column(
@@ -294,16 +303,26 @@ class BoardReader(EntryReader):
         code = self.codes.get(merged["code"])
         if code and code.retirement_error and merged["code"] != requested["code"]:
             line_result.add_error(code.retirement_error, self.heading("code"), code.code)
-        for other in () if board else self.by_title[owner.pk].values():
-            if other.schedule == merged["schedule"] and any(
-                site.pk in merged["sites"] for site in other.sites.all()
-            ):
-                line_result.add_warning(
-                    f"« {other.title} » ({other.reference}) a déjà cette localisation et ce rythme dans cet "
-                    "établissement. Si c’est la même RCP, corrigez le nom ou ignorez cette ligne."
-                )
+        if board is None and cells.get("entry") is None:
+            self._ask_if_renamed(line_result, owner, merged)
         self.settle(line_result, values, requested, owner, board)
         self.add_validation_messages(line_result, TumorBoard.get_publication_errors(merged, code), board)
+
+    def _ask_if_renamed(self, line_result: LineResult, owner: Organisation, values: dict[str, Any]) -> None:
+        """Ask whether a new name is that of a board with the same facility, tumour site and schedule."""
+        choices = [
+            (other.reference, f"Oui : renommer « {other.title} » ({other.reference})")
+            for other in self.by_title[owner.pk].values()
+            if other.schedule == values["schedule"]
+            and any(site.pk in values["sites"] for site in other.sites.all())
+        ]
+        if choices:
+            line_result.add_question(
+                "Une RCP de cet établissement a déjà cette localisation et ce rythme. Est-ce la même ?",
+                self.heading("entry"),
+                [*choices, (NEW_BOARD_ANSWER, "Non : en créer une autre")],
+                value=values["title"],
+            )
 
     def _clean_schedule_cell(self, line_result, cells):
         """Join the frequency, day and time into the schedule cell. What is not understood is kept as text."""

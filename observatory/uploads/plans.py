@@ -32,6 +32,7 @@ from observatory.uploads.rules.regional import (
     is_in_export,
 )
 from observatory.uploads.rules.rows import MAX_ROWS, CountsRow
+from observatory.uploads.twins import PossibleTwin, find_twins
 
 #: The number of row numbers that a warning lists.
 MAX_LISTED_ROWS = 5
@@ -123,14 +124,6 @@ class PossibleMove:
 
 
 @dataclass(frozen=True)
-class PossibleTwin:
-    """A stored meeting, and the other board under which the file has one that looks the same."""
-
-    stored: MeetingCount
-    board_id: int
-
-
-@dataclass(frozen=True)
 class ComparedMeeting(ListedMeeting):
     usual_cases: float
 
@@ -191,6 +184,12 @@ class ImportPlan:
         self.boards = {board for board, _, _ in self.meetings} | choices.idle_board_ids
         #: The meetings that may have changed date, by the name of their question.
         self.moved = self._find_moved()
+        #: The rows that may be counted under another board already, by the name of their question.
+        self.twins = self._find_twins()
+        #: The stored rows of other boards that the uploader says are the file's, which replaces them.
+        self._replaced_twins = self._settle_twins()
+        #: The boards whose counts the import may change.
+        self.changed_boards = self.boards | {board for board, _, _ in self._replaced_twins}
         #: The new day of each stored meeting that the uploader says has moved.
         self._confirmed_moves = {
             _get_key(move.stored): move.day for name, move in self.moved.items() if choices.moves.get(name)
@@ -387,6 +386,43 @@ class ImportPlan:
                     moved[f"moved_{row.pk}"] = PossibleMove(row, day)
         return {name: move for name, move in moved.items() if not self._is_next_meeting(move)}
 
+    def _find_twins(self) -> dict[str, PossibleTwin]:
+        rows = MeetingCount.objects.overlapping(self.choices.first_on, self.choices.last_on)
+        rows = rows.filter(board__in=self.choices.submitters, cases__gt=0)
+        in_file = {(row.board, row.day) for row in self.rows}
+        unchanged = set()
+        absent_ids = []
+        for pk, *key, cases in rows.values_list("pk", "board", "on", "rank", "cases")[:MAX_COMPARED_MEETINGS]:
+            board, day, _ = key
+            unchanged.add((*key, cases))
+            if (board, day) not in in_file and tuple(key) not in self._superseded:
+                absent_ids.append(pk)
+        new = [
+            (ListedMeeting(board, day, self.ends[board, day, rank], counts.cases), rank)
+            for (board, day, rank), counts in self.meetings.items()
+            if counts.cases and (board, day, rank, counts.cases) not in unchanged
+        ]
+        absent = MeetingCount.objects.select_related("extract").in_bulk(absent_ids)
+        return find_twins(new, absent.values(), self.choices.submitters)
+
+    def _settle_twins(self) -> set[MeetingKey]:
+        """Keep one row of each confirmed pair, and return the keys of the stored ones that give way.
+
+        The file's gives way to the regional export if it is a 3C's, and to a total that exceeds its dates.
+        """
+        confirmed = [twin for name, twin in self.twins.items() if self.choices.moves.get(name)]
+        pairs = [pair for twin in confirmed for pair in twin.meetings]
+        for pair in pairs:
+            stored = pair.stored
+            is_exported = stored.extract.is_regional and not self.choices.is_regional
+            if is_exported or not self._is_within_dates(
+                ListedMeeting(stored.board_id, stored.on, stored.until, 0)
+            ):
+                self.meetings.pop((pair.new.board_id, pair.new.day, pair.rank), None)
+                self.ends.pop((pair.new.board_id, pair.new.day, pair.rank), None)
+        kept = [pair for pair in pairs if (pair.new.board_id, pair.new.day, pair.rank) in self.meetings]
+        return {_get_key(pair.stored) for pair in kept}
+
     def _is_next_meeting(self, move: PossibleMove) -> bool:
         is_omitted = self.choices.first_on <= move.stored.on <= self.choices.last_on
         return not is_omitted and (move.stored.board_id, move.day) in self._usual_days
@@ -453,14 +489,14 @@ class ImportPlan:
     @cached_property
     def departments(self) -> dict[int, str | None]:
         """The department code of each board, for its public holidays."""
-        boards = TumorBoard.objects.filter(pk__in=self.boards)
+        boards = TumorBoard.objects.filter(pk__in=self.changed_boards)
         return dict(boards.values_list("pk", "organisation__department"))
 
     @cached_property
     def _stored(self) -> dict[MeetingKey, StoredMeeting]:
         """The stored meetings of the file's boards, over entire fortnights."""
         days = rules.first_day(self.fortnights[0]), rules.last_day(self.fortnights[-1])
-        meetings = MeetingCount.objects.overlapping(*days).filter(board__in=self.boards)
+        meetings = MeetingCount.objects.overlapping(*days).filter(board__in=self.changed_boards)
         columns = ("pk", "board", "on", "rank", "until", "extract__is_regional", "extract__last_on")
         rows = meetings.values_list(*columns, *Counts._fields)[: MAX_COMPARED_MEETINGS + 1]
         if len(rows) > MAX_COMPARED_MEETINGS:
@@ -480,9 +516,9 @@ class ImportPlan:
         first = self.choices.first_on
         last = self.choices.last_on
         for key, row in self._stored.items():
-            _, day, _ = key
+            board, day, _ = key
             end = self._stored_ends[key] or day
-            if row.is_regional and not self.choices.is_regional:
+            if board not in self.boards or (row.is_regional and not self.choices.is_regional):
                 continue
             if first <= day and end <= last:
                 covered[key] = row
@@ -521,7 +557,9 @@ class ImportPlan:
         return {
             key: row
             for key, row in self._stored.items()
-            if self._is_moved(key) or (key in self._covered and key not in kept)
+            if self._is_moved(key)
+            or key in self._replaced_twins
+            or (key in self._covered and key not in kept)
         }
 
     @cached_property
@@ -536,7 +574,7 @@ class ImportPlan:
     def list_stored(self, keys: set[MeetingKey]) -> list[ListedMeeting]:
         """Return these stored meetings by board and day, except those that look moved."""
         meetings = []
-        for key in sorted(keys - self._moved_keys.keys()):
+        for key in sorted(keys - self._moved_keys.keys() - self._replaced_twins):
             board, day, _ = key
             meetings.append(ListedMeeting(board, day, self._stored_ends[key], self._stored[key].counts.cases))
         return meetings
@@ -564,7 +602,7 @@ class ImportPlan:
     @cached_property
     def totals_before(self) -> dict[TotalKey, StoredTotal]:
         span = self.fortnights[0], self.fortnights[-1]
-        rows = FortnightTotal.objects.current().filter(board__in=self.boards, fortnight__range=span)
+        rows = FortnightTotal.objects.current().filter(board__in=self.changed_boards, fortnight__range=span)
         values = rows.values_list("pk", "board", "fortnight", "days", *Counts._fields)
         return {
             (board, number): StoredTotal(pk, Total(days, Counts(*counts)))
@@ -591,10 +629,10 @@ class ImportPlan:
         totals = {}
         for number in self.fortnights:
             chosen = rules.get_days_mask(number, self.choices.first_on, self.choices.last_on)
-            for board in self.boards:
+            for board in self.changed_boards:
                 stored = self.totals_before.get((board, number))
                 days = stored.total.days if stored else 0
-                covered = chosen
+                covered = chosen if board in self.boards else 0
                 for first, last in self._left_out[board]:
                     covered &= ~rules.get_days_mask(number, first, last)
                 has_started = number >= first_fortnights.get(board, number) - MAX_IDLE_FORTNIGHTS
@@ -621,7 +659,8 @@ class ImportPlan:
         """
         options = self.choices.first_on, self.choices.last_on, sorted(self.choices.idle_board_ids)
         replaced = sorted(stored.pk for stored in self._covered.values())
-        state = (self._as_read, options, replaced, self.choices.is_regional)
+        twins = sorted(pair.stored.pk for twin in self.twins.values() for pair in twin.meetings)
+        state = (self._as_read, options, replaced, twins, self.choices.is_regional)
         return hashlib.sha256(repr(state).encode()).hexdigest()
 
     @cached_property
@@ -680,29 +719,6 @@ class ImportPlan:
         limit = max(MAX_USUAL_GAP * usual, MAX_CHANCE_DEVIATIONS * sqrt(usual))
         return UnusualSum(cases, round(usual)) if abs(cases - usual) > limit else None
 
-    @cached_property
-    def twins(self) -> dict[str, PossibleTwin]:
-        """The rows that may be under the wrong board, by the name of their question.
-
-        Another board of the same submitter has a stored meeting, which the file does not repeat, with the
-        same dates and the same number of cases.
-        """
-        rows = MeetingCount.objects.overlapping(self.choices.first_on, self.choices.last_on)
-        in_file = {(row.board, row.day) for row in self.rows}
-        stored = {
-            (self.choices.submitters[row.board_id], row.on, row.until, row.cases): row
-            for row in rows.filter(board__in=self.choices.submitters, cases__gt=0)[:MAX_COMPARED_MEETINGS]
-            if (row.board_id, row.on) not in in_file and _get_key(row) not in self._superseded
-        }
-        twins = {}
-        for (board, day, rank), counts in self.written.items():
-            submitter = self.choices.submitters.get(board, 0)
-            until = self.ends[board, day, rank]
-            row = stored.get((submitter, day, until, counts.cases))
-            if row and row.board_id != board:
-                twins[f"moved_{row.pk}_to_{board}"] = PossibleTwin(row, board)
-        return twins
-
     def list_board_totals(self) -> list[BoardTotal]:
         """Return the meetings held and the cases of each board of the file."""
         meetings: Counter[int] = Counter()
@@ -758,7 +774,8 @@ class ImportPlan:
         partial = Counter(
             number
             for (board, number), total in self.totals.items()
-            if not rules.covers_all_working_days(number, total.days, self.departments[board])
+            if board in self.boards
+            and not rules.covers_all_working_days(number, total.days, self.departments[board])
         )
         return sentences + [
             f"Pour {count} RCP sur {len(self.boards)}, la quinzaine {rules.format_fortnight(number)} est "

@@ -67,7 +67,7 @@ def import_counts(
         is_regional=choices.is_regional,
         differences=[difference.dump() for difference in plan.new_differences] or None,
     )  # fmt: skip
-    extract.boards.add(*plan.boards)
+    extract.boards.add(*plan.changed_boards)
     replaced_keys = (plan.written.keys() | plan.removed) & plan.before.keys()
     _mark_replaced(MeetingCount, [plan.before[key].pk for key in replaced_keys], extract)
     MeetingCount.objects.bulk_create(

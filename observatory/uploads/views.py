@@ -152,10 +152,10 @@ class UploadCountsView(UploadViewMixin, TemplateView):
         twins = [
             (
                 self.boards[twin.board_id],
-                twin.stored,
-                self.boards[twin.stored.board_id],
+                twin.meetings,
+                self.boards[twin.stored_board_id],
                 name,
-                name in answers,
+                answers.get(name),
             )
             for name, twin in plan.twins.items()
         ]

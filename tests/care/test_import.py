@@ -116,10 +116,15 @@ def test_reimporting_export_changes_nothing(hospital):
 def test_new_name_for_the_site_and_rhythm_of_an_existing_board_is_questioned():
     run_import("boards", LINE)
     renamed = LINE | {"Nom de la RCP": "RCP Dig"}
-    row = stage_rows("boards", renamed).rows.get()
-    assert row.has_warning and TumorBoard.objects.get().reference in join_row_messages(row)
     for cells in (LINE, renamed | {"Spécialité": "Uro"}, renamed | {"Jour et heure": "lundi 8h"}):
-        assert not stage_rows("boards", cells).rows.get().has_warning, cells
+        assert stage_rows("boards", cells).rows.get().state != "asked", cells
+    row = stage_rows("boards", renamed).rows.get()
+    [question] = [message for message in row.messages if message.get("choices")]
+    (same, _), (other, _) = question["choices"]
+    assert row.state == "asked"
+    assert stage_rows("boards", renamed | {question["column"]: other}).rows.get().state == "new"
+    run_import("boards", renamed | {question["column"]: same})
+    assert TumorBoard.objects.get().title == "RCP Dig"
 
 
 def test_facility_with_a_similar_name_is_offered_but_not_preselected():

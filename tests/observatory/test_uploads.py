@@ -116,7 +116,8 @@ def test_preview_asks_its_questions_and_saves_only_with_their_answers(manager_cl
     for question in (
         "Répondez aux questions",
         "la séance du 21/01/2027 a-t-elle été déplacée au 28/01/2027",
-        "la ligne du 26/01/2027 est-elle sous la bonne RCP",
+        "cette séance est-elle déjà comptée sous une autre RCP",
+        "26/01/2027&nbsp;: 170 dossiers dans vos lignes, 170 pour l’autre RCP",
         "170 dossiers le 26/01/2027, contre 17 habituellement",
         "le 27/01/2027&nbsp;: 17 dossiers",
     ):

@@ -148,8 +148,57 @@ def test_meeting_stored_under_another_board_of_the_3c_is_asked_about_unless_the_
     rows = [row(board, january(12), 13), row(board, january(14), 9)]
     assert not preview(*rows, row(sibling, january(12), 13)).twins
     plan = preview(*rows)
-    assert [twin.stored.board_id for twin in plan.twins.values()] == [sibling.pk]
+    assert [twin.stored_board_id for twin in plan.twins.values()] == [sibling.pk]
     assert plan.list_board_totals() == [BoardTotal(board.pk, meetings=2, cases=22)]
+
+
+def create_renamed(board):
+    """Create the board that an import made of this one, under a new name."""
+    return create_board("RCP Dig", board.centre, board.organisation)
+
+
+@pytest.mark.parametrize(("is_same", "cases", "former_total"), [(True, 46, 0), (False, 80, 34)])
+def test_meetings_of_a_renamed_board_count_once_although_late_forms_changed_them(
+    board, is_same, cases, former_total
+):
+    stored = [(board, january(5), 10), (board, january(12), 18), (board, january(19), 16)]
+    record_extract(stored, january(4), january(24))
+    renamed = create_renamed(board)
+    plan = preview(row(renamed, january(12), 19), row(renamed, january(19), 17))
+    [twin] = plan.twins.values()
+    assert (plan.has_open_questions, len(twin.meetings)) == (True, 2)
+    choices = replace(plan.choices, moves=dict.fromkeys(plan.twins, is_same))
+    extract = services.import_counts(rows=plan.rows, choices=choices, displayed_version=plan.fingerprint)
+    for model in (MeetingCount, FortnightTotal):
+        assert sum(counts.cases for counts in model.objects.current()) == cases
+    assert get_delivered_cases(board=board, fortnight=NOW) == former_total
+    services.withdraw_extract(extract=extract)
+    assert known() == [(5, 10), (12, 18), (19, 16)]
+    assert get_delivered_cases(fortnight=NOW) == 34
+
+
+@pytest.mark.parametrize(("site", "is_asked"), [("digestif", True), ("thorax", False)])
+def test_counted_board_of_the_same_facility_is_a_twin_only_for_the_same_site(board, site, is_asked):
+    neighbour = create_renamed(board)
+    board.sites.set(care_factories.get_tumour_site_ids("digestif"))
+    neighbour.sites.set(care_factories.get_tumour_site_ids(site))
+    record_extract([(neighbour, january(5), 9), (board, january(12), 18)], january(4), january(17))
+    assert bool(preview(row(neighbour, january(12), 10)).twins) is is_asked
+
+
+def test_total_under_a_new_name_replaces_the_meetings_that_it_covers(board):
+    record_extract([(board, january(12), 18), (board, january(19), 16)], january(11), january(24))
+    plan = preview(row(create_renamed(board), january(11), 35, january(24)))
+    save(plan, moves=dict.fromkeys(plan.twins, True))
+    assert known() == [(11, 35)]
+
+
+def test_centre_leaves_to_the_export_a_meeting_that_it_gives_under_a_new_name(board):
+    record_extract([(board, january(12), 18)], january(11), january(17), is_regional=True)
+    renamed = create_renamed(board)
+    plan = preview(row(renamed, january(12), 19), row(renamed, january(19), 17))
+    save(plan, moves=dict.fromkeys(plan.twins, True))
+    assert known() == [(12, 18), (19, 17)]
 
 
 def test_mistyped_year_removes_nothing_without_confirmation(board):
