@@ -55,6 +55,10 @@ class DrugSheetForm(PageForm):
         if not self.instance.first_published_at:
             self.fields.pop("change_sentence", None)
             self.fields.pop("is_minor_correction", None)
+        # The box comes with the refusal that explains it, so nobody ticks it beforehand.
+        may_confirm = self.is_bound or self.instance.keeps_former_values
+        if not (self.instance.first_published_at and may_confirm):
+            self.fields.pop("keeps_former_values", None)
 
     def clean(self):
         cleaned = super().clean()

@@ -6,12 +6,14 @@ from copy import copy
 from typing import TYPE_CHECKING, Any
 
 from django.utils import timezone
+from django.utils.text import Truncator
 from wagtail.models import PageLogEntry, Revision
 
 from cms.core.french import french_date
 from cms.site.pages.scheduled_publishing import SCHEDULED_PUBLISH_ACTION
 from knowledge.blocks import get_section_heading
 from knowledge.changes.comparison import Comparison, compare
+from knowledge.changes.leftovers import find_leftovers
 from knowledge.changes.minor_corrections import get_minor_refusal
 from knowledge.changes.models import ChangeNote
 from knowledge.changes.services import build_note, record_note
@@ -32,6 +34,7 @@ COMPARED_FIELDS = (
     "validated_on",
     "change_sentence",
     "is_minor_correction",
+    "keeps_former_values",
 )
 WAY_OUT = "Décochez cette case, dites ce qui change et publiez une nouvelle version."
 
@@ -111,6 +114,21 @@ def _get_date_errors(published: DrugSheetPage, sheet: DrugSheetPage) -> dict[str
     }
 
 
+def _get_leftover_errors(sheet: DrugSheetPage, comparison: Comparison) -> dict[str, str]:
+    """Refuse a quantity that changed in one passage and stays in another, until the editor confirms it."""
+    leftovers = find_leftovers(comparison.passages, get_text_sections(sheet))
+    if sheet.keeps_former_values or not leftovers:
+        return {}
+    sentences = []
+    for leftover in leftovers:
+        lines = " ; ".join(f"{place} (« {Truncator(text).chars(120)} »)" for place, text in leftover.lines)
+        sentences.append(
+            f"« {leftover.quantity} » a changé dans un passage, mais figure encore ici : {lines}."
+        )
+    way_out = "Corrigez la fiche ou, si c’est voulu, cochez la case qui le confirme."
+    return {"keeps_former_values": " ".join([*sentences, way_out])}
+
+
 def get_change_errors(sheet: DrugSheetPage) -> dict[str, str]:
     """Return what prevents publishing a changed text, as {field name: French message}."""
     published = get_published_sheet(sheet)
@@ -122,7 +140,7 @@ def get_change_errors(sheet: DrugSheetPage) -> dict[str, str]:
     if sheet.is_minor_correction:
         refusal = _get_minor_refusal(published, sheet, comparison)
         return {"is_minor_correction": f"{refusal} {WAY_OUT}"} if refusal else {}
-    errors = _get_date_errors(published, sheet)
+    errors = _get_date_errors(published, sheet) | _get_leftover_errors(sheet, comparison)
     if not sheet.change_sentence.strip():
         errors["change_sentence"] = (
             "Le texte a changé : dites en une phrase ce qui change, ou cochez "
@@ -167,5 +185,7 @@ def record_sheet_changes(instance: DrugSheetPage, **kwargs: Any) -> None:
     """Record what a publication changed, and leave the editor's form blank for the next one."""
     if note := build_sheet_note(instance.replaced_sheet, instance):
         record_note(page=instance, note=note)
-    if instance.change_sentence or instance.is_minor_correction:
-        type(instance).objects.filter(pk=instance.pk).update(change_sentence="", is_minor_correction=False)
+    if instance.change_sentence or instance.is_minor_correction or instance.keeps_former_values:
+        type(instance).objects.filter(pk=instance.pk).update(
+            change_sentence="", is_minor_correction=False, keeps_former_values=False
+        )

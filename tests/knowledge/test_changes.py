@@ -214,6 +214,24 @@ def test_sheet_form_refuses_a_number_as_a_minor_correction(sheet, create_staff_u
     assert b"<del>Deux</del>" in form.instance.make_preview_request(preview_mode="changes").content
 
 
+def test_dose_left_in_another_passage_is_published_only_once_confirmed(sheet):
+    def edit(dose, summary_dose, **fields):
+        fields = {"version": str(dose), "change_sentence": "Dose.", "validated_on": today()} | fields
+        return edit_sheet(
+            f"Prendre {dose} mg.", summary=f"Une prise de {summary_dose} mg par jour.", **fields
+        )
+
+    edit(500, 500).save_revision().publish()
+    assert get_change_errors(edit(250, 250)) == {}
+    message = get_change_errors(edit(250, 500))["keeps_former_values"]
+    assert "Une prise de 500 mg par jour." in message
+    assert message in edit(250, 500).get_publication_blockers()
+    confirmed = edit(250, 500, keeps_former_values=True)
+    assert get_change_errors(confirmed) == {}
+    confirmed.save_revision().publish()
+    assert not edit(125, 500).keeps_former_values
+
+
 def test_new_version_of_a_sheet_needs_its_own_validation_date(sheet):
     new_version = {"version": "2", "change_sentence": "Un de plus."}
     DrugSheetPage.objects.update(validated_on=today())

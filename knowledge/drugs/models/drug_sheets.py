@@ -117,7 +117,7 @@ class DrugSheetPage(ChangesPageMixin, ThemedPage):
     contacts = BodyField(CONTACT_BLOCKS, verbose_name="contacts en cas de toxicité", blank=True)
     guidelines = BodyField(GUIDELINE_BLOCKS, verbose_name="référentiels liés", blank=True)
     pdf = optional_foreign_key("wagtaildocs.Document", "fiche à télécharger", help_text="Le fichier PDF.")
-    # These two fields describe a draft. They are emptied once it is published (drugs/publication.py).
+    # These three fields describe a draft. They are emptied once it is published (drugs/publication.py).
     change_sentence = models.CharField(
         "ce qui change",
         max_length=MAX_SUMMARY_LENGTH,
@@ -128,6 +128,9 @@ class DrugSheetPage(ChangesPageMixin, ThemedPage):
         "simple correction d’une coquille",
         default=False,
         help_text="Elle est signalée sur le site avec sa date, sans nouvelle version et sans e-mail.",
+    )
+    keeps_former_values = models.BooleanField(
+        "les valeurs qui n’ont changé que dans un passage sont voulues", default=False
     )
 
     objects: ClassVar = PageManager.from_queryset(DrugSheetQuerySet)()
@@ -140,7 +143,7 @@ class DrugSheetPage(ChangesPageMixin, ThemedPage):
     search_kind = search_kinds.DRUG_SHEETS
     searched_fields = ("summary", "sections", "contacts", "validator")
     base_form_class = DrugSheetForm
-    exclude_fields_in_copy = ["drug", "change_sentence", "is_minor_correction"]
+    exclude_fields_in_copy = ["drug", "change_sentence", "is_minor_correction", "keeps_former_values"]
     may_have_alias = False  # An alias would be a second sheet of the drug for the same audience.
     template = "knowledge/drugs/drug_sheet_page.html"
     api_fields = [
@@ -168,10 +171,10 @@ class DrugSheetPage(ChangesPageMixin, ThemedPage):
         ),
         "summary",
         MultiFieldPanel(
-            ["change_sentence", "is_minor_correction"],
+            ["change_sentence", "is_minor_correction", "keeps_former_values"],
             heading="Modification de la fiche publiée",
             help_text="Avant de publier, choisissez « Ce qui a changé » dans l’aperçu : il montre ce que "
-            "verront les lecteurs, et signale une dose modifiée qui figure encore ailleurs dans la fiche.",
+            "verront les lecteurs.",
         ),
         MultiFieldPanel(
             [
