@@ -9,6 +9,7 @@ audit.register(
         "privacy.refuse_request": "Demande refusée",
         "privacy.erase": "Effacement fait",
         "privacy.clear_histories": "Nom effacé des historiques",
+        "privacy.dismiss_mentions": "Mentions restantes classées",
         "privacy.change_period": "Durée de conservation changée",
         "privacy.keep": "Conservation prolongée",
         "privacy.purge": "Purge",

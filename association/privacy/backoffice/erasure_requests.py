@@ -167,7 +167,7 @@ class RequestInspectView(RecordInspectView):
         """Say whether some mentions are still to be corrected after the erasure."""
         if not self.mentions:
             return []
-        if any(mention.is_still_found and not mention.reason for mention in self.mentions):
+        if remaining_mentions.has_mentions_to_correct(self.object.remaining_mentions):
             return [Notice(MANUAL_CORRECTION_NOTICE, "info")]
         return [Notice(SETTLED_NOTICE, "info")]
 
@@ -361,6 +361,20 @@ class ClearHistoriesView(ReauthenticationRequiredMixin, ErasureDecisionView):
         return self.object
 
 
+class DismissMentionsView(ErasureDecisionView):
+    slug = "classer"
+    label = "Classer les mentions restantes"
+    is_destructive = False
+    service = staticmethod(requests.dismiss_mentions)
+    service_argument = "request"
+    guard = staticmethod(requests.check_has_mentions)
+    success_message = "les mentions restantes sont classées."
+    consequences = [
+        "À faire si ce qui reste désigne un homonyme, ou doit être conservé.",
+        "Rien n’est effacé, et la demande quitte vos tâches.",
+    ]
+
+
 class RefuseErasureForm(forms.Form):
     reason = forms.CharField(
         label="Motif", widget=forms.Textarea(attrs={"rows": 4}), help_text="Il sera communiqué à la personne."
@@ -431,7 +445,7 @@ class RequestViewSet(RecordViewSet):
     edit_enabled = False
     index_view_class = RequestIndexView
     inspect_view_class = RequestInspectView
-    transitions = (ErasePersonView, RefuseErasureView, ClearHistoriesView)
+    transitions = (ErasePersonView, RefuseErasureView, ClearHistoriesView, DismissMentionsView)
     select_related = ("person", "user", "decided_by")
     list_filter = ["state"]
     search_fields = ("person__last_name", "person__first_name", "user__email")

@@ -11,6 +11,7 @@ from association.people.backoffice import sections
 from association.privacy.models import NOTICE_DAYS, ErasureRequest
 from association.privacy.rules import format_time_left, is_request_urgent
 from association.privacy.services.expiring import STORED_COUNTS_NAME, count_expiring_people
+from association.privacy.services.requests import list_requests_with_mentions
 from cms.backoffice import dashboard
 from cms.backoffice.display import link_to_record
 from cms.backoffice.views.inspection import TableSection
@@ -37,6 +38,21 @@ def pending_erasures_panel(user: User) -> dashboard.DashboardPanel:
             for erasure_request in soonest
         ],
         is_urgent=any(is_request_urgent(erasure_request.due_on, this_day()) for erasure_request in soonest),
+    )
+
+
+@dashboard.register(permission="privacy.decide_erasurerequest", priority=dashboard.Priority.HIGH)
+@dashboard.until_changed
+def remaining_mentions_panel() -> dashboard.DashboardPanel:
+    erasures = list_requests_with_mentions()
+    return dashboard.DashboardPanel(
+        "Noms encore cités après un effacement",
+        len(erasures),
+        reverse("erasurerequest:index", query={"state": ErasureRequest.State.DONE}),
+        [
+            (str(erasure), reverse("erasurerequest:inspect", args=[erasure.pk]))
+            for erasure in erasures[: dashboard.MAX_PANEL_LINES]
+        ],
     )
 
 

@@ -49,6 +49,7 @@ SECRET_COLUMNS = ("password", "key_hash", "address_hash")
 #: The number of row keys stored per table. It is high because the search cannot be repeated once the name is
 #: erased.
 MAX_REPORTED_ROWS = 200
+DISMISSED_REASON = "Relu et classé"
 
 
 @dataclass(frozen=True)
@@ -58,7 +59,7 @@ class RemainingMention:
     Attributes:
         fields: The verbose names of the matching fields.
         number: The number of matching rows, which may be more than `rows` lists.
-        reason: Why the table's policy keeps its rows after an erasure, or "".
+        reason: Why its rows stay, by the table's policy or by a decision of staff, or "".
         is_still_found: Whether the latest search matched this table, and not only an earlier one.
     """
 
@@ -208,25 +209,42 @@ def _decode_text(text: str | None) -> object:
     return [value, decoded]
 
 
-def load_remaining_mentions(results: dict[str, dict]) -> list[RemainingMention]:
-    """Load the rows of a result of `find_remaining_mentions`. Tables that staff must correct come first."""
-    keep_reasons = {
+def _get_keep_reasons() -> dict[type[Model], str]:
+    return {
         entry.model_class: entry.reason for entry in get_table_policies() if entry.erasure == Erasure.KEEP
     }
-    lines = []
+
+
+def _iter_listed_tables(results: dict[str, dict]) -> Iterator[tuple[type[Model], list[str], dict]]:
+    """Yield the model, the field names and the entry of each table of a result that staff are shown."""
     for label, entry in results.items():
         # An upgrade may have removed the table or the columns, and the mentions with them.
         names = [name for name in entry["fields"] if name in get_field_names(label)]
-        if not names:
-            continue
-        model = apps.get_model(label)
         # Wagtail's index only repeats rows that are listed themselves, and staff cannot correct it.
-        if model._meta.app_label == "wagtailsearch":
-            continue
+        if names and not label.startswith("wagtailsearch."):
+            yield apps.get_model(label), names, entry
+
+
+def has_mentions_to_correct(results: dict[str, dict] | None) -> bool:
+    """Tell whether a result has a table that is neither kept on purpose, settled nor dismissed by staff."""
+    keep_reasons = _get_keep_reasons()
+    return any(
+        entry.get("is_still_found", True) and not (entry.get("is_dismissed") or keep_reasons.get(model))
+        for model, _, entry in _iter_listed_tables(results or {})
+    )
+
+
+def load_remaining_mentions(results: dict[str, dict]) -> list[RemainingMention]:
+    """Load the rows of a result of `find_remaining_mentions`. Tables that staff must correct come first."""
+    keep_reasons = _get_keep_reasons()
+    lines = []
+    for model, names, entry in _iter_listed_tables(results):
         fields = [str(model._meta.get_field(name).verbose_name) for name in names]
         keys = entry["keys"] if _can_report_primary_keys(model) else []
         rows = list(model._base_manager.filter(pk__in=keys).order_by("pk"))
         reason = keep_reasons.get(model, "")
+        if entry.get("is_dismissed") and not reason:
+            reason = DISMISSED_REASON
         is_still_found = entry.get("is_still_found", True)
         lines.append(RemainingMention(model, fields, entry["number"], rows, reason, is_still_found))
     return sorted(lines, key=lambda line: bool(line.reason))

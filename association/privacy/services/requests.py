@@ -14,7 +14,11 @@ from association.privacy.mail_kinds import ERASURE_NOTICE_KIND
 from association.privacy.models import ErasureRequest
 from association.privacy.services.erasure import ErasurePlanLine, erase_person
 from association.privacy.services.former_identifiers import add_former_identifiers
-from association.privacy.services.remaining_mentions import find_remaining_mentions, get_phone_search_terms
+from association.privacy.services.remaining_mentions import (
+    find_remaining_mentions,
+    get_phone_search_terms,
+    has_mentions_to_correct,
+)
 from association.privacy.services.subjects import build_subject
 from cms.core import audit
 from cms.core.dated import check_not_future, today
@@ -142,6 +146,28 @@ def grant_request(*, request: ErasureRequest, by: User) -> ErasureRequest:
             key=f"privacy.erased:{request.pk}",
         )
     return request
+
+
+def list_requests_with_mentions() -> list[ErasureRequest]:
+    """Return the erasures that left a mention to correct, oldest first."""
+    done = ErasureRequest.objects.filter(state=ErasureRequest.State.DONE)
+    return [request for request in done.order_by("pk") if has_mentions_to_correct(request.remaining_mentions)]
+
+
+def check_has_mentions(request: ErasureRequest) -> None:
+    if not has_mentions_to_correct(request.remaining_mentions):
+        raise BusinessRuleError("Cette demande n’a pas de mention à corriger.")
+
+
+@transaction.atomic
+def dismiss_mentions(*, request: ErasureRequest, user: User) -> None:
+    """Record that the mentions still found may stay, as a namesake's. A later search may list them again."""
+    request = ErasureRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
+    check_has_mentions(request)
+    for entry in (request.remaining_mentions or {}).values():
+        entry["is_dismissed"] = entry.get("is_still_found", True)
+    request.save(update_fields=["remaining_mentions"])
+    audit.record(request, "privacy.dismiss_mentions", user=user)
 
 
 def describe_erasure_outcome(outcome: dict[str, list]) -> dict[Erasure, list[ErasurePlanLine]]:

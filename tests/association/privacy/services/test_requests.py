@@ -4,6 +4,7 @@ import pytest
 from dateutil.relativedelta import relativedelta
 
 from association.people.models import Person, User
+from association.privacy.backoffice.panels import remaining_mentions_panel
 from association.privacy.models import ErasureRequest
 from association.privacy.services import requests
 from cms.core.errors import BusinessRuleError
@@ -122,6 +123,30 @@ def test_granted_request_keeps_only_counts_and_where_the_name_remains(
     assert request.remaining_mentions["membership.College"]["keys"] == [college.pk for college in colleges]
     assert (effects.actions, effects.emails) == (["privacy.erase"], [("privacy.erased", EMAIL)])
     assert effects.entries[0].data == {"person_ids": [person.pk], "user_id": user.pk}
+
+
+def test_name_left_after_an_erasure_is_a_task_until_it_is_settled_or_dismissed(administrator):
+    found = {"fields": ["description"], "number": 1, "keys": [1]}
+    results = [
+        {"membership.College": found},
+        {"membership.College": found | {"is_still_found": False}},
+        {"wagtailsearch.IndexEntry": found | {"fields": ["title", "body"]}},
+        {},
+        None,
+    ]
+    left, *_ = (
+        create_row("privacy.ErasureRequest", state="done", remaining_mentions=item) for item in results
+    )
+    assert requests.list_requests_with_mentions() == [left]
+    assert remaining_mentions_panel(administrator).count == 1
+
+    with record_effects() as effects:
+        requests.dismiss_mentions(request=left, user=administrator)
+
+    assert requests.list_requests_with_mentions() == []
+    assert (effects.actions, effects.emails) == (["privacy.dismiss_mentions"], [])
+    with pytest.raises(BusinessRuleError, match="pas de mention"):
+        requests.dismiss_mentions(request=left, user=administrator)
 
 
 @pytest.mark.parametrize("address", [EMAIL, None])
