@@ -20,10 +20,8 @@ from observatory.reports.downloads import download_edition_file
 from observatory.reports.models import Edition
 from observatory.reports.rendering import (
     get_coverage_table,
-    get_curves,
     get_figure_table,
     get_key_figures,
-    get_legend,
     get_reading_notes,
 )
 from observatory.sentinels.models import Cycle
@@ -187,10 +185,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
             return render_withdrawn(request)
         chapters = []
         for chapter in edition.content["chapters"]:
-            tables = [
-                table | {"cells": [table["headings"], *table["rows"]], "curves": get_curves(table)}
-                for table in chapter["tables"]
-            ]
+            tables = [table | {"cells": [table["headings"], *table["rows"]]} for table in chapter["tables"]]
             chapters.append((chapter, tables, get_figure_table(chapter, edition.content)))
         context = {
             "edition": edition,
@@ -199,7 +194,6 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
             "coverage": get_coverage_table(edition.content),
             "key_figures": get_key_figures(edition.content),
             "reading_notes": get_reading_notes(edition.content),
-            "legend": get_legend(edition.content),
             "later": edition.get_later_editions().published().defer("content").first(),
             "annexes": [
                 (annex["title"], f"annexe-{number}")

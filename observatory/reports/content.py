@@ -32,6 +32,7 @@ from observatory.indicators.sources.results import ReportTable
 from observatory.indicators.value_fields import format_plain_number, is_mean
 from observatory.models import Collection, Edition, Highlight, Lesson, ObservatoryPage, Report, Submission
 from observatory.reports import rules as reports_rules
+from observatory.reports.proposals import ReportFacts, find_unfounded_sentences, remove_sentences
 from observatory.reports.rendering import UNKNOWN, build_legend, describe_change, get_figures_by_code
 
 if TYPE_CHECKING:
@@ -265,6 +266,18 @@ class EditionContent:
         return list(self.report.chapters.select_related("owner", "written_by")) if self.report else []
 
     @cached_property
+    def facts(self) -> ReportFacts:
+        return ReportFacts(self.figures.now.year, self.public)
+
+    def get_text(self, chapter: Chapter) -> str:
+        """Return a chapter's text. One that is still the proposal loses the sentences that do not hold."""
+        if chapter.written_at:
+            return chapter.text
+        return remove_sentences(
+            chapter.text, find_unfounded_sentences(chapter.topic, chapter.text, self.facts)
+        )
+
+    @cached_property
     def chapters(self) -> list[Chapter]:
         return [chapter for chapter in self.plan if chapter.is_included]
 
@@ -332,7 +345,7 @@ class EditionContent:
         return {
             "key": topic,
             "title": str(chapter),
-            "text": self.render_text(chapter.text),
+            "text": self.render_text(self.get_text(chapter)),
             "figures": self.get_topic_figures(topic),
             "omits_unknown": True,
             "tables": tables,
@@ -452,7 +465,13 @@ class EditionContent:
         return serialize_table(ReportTable(f"{indicator}, par 3C", ["3C", str(self.year)], rows))
 
     def get_chapter_problems(self, chapter: Chapter) -> list[reports_rules.TextProblem]:
-        return reports_rules.find_text_problems(chapter.text, self.by_code)
+        problems = reports_rules.find_text_problems(chapter.text, self.by_code)
+        if chapter.written_at:
+            problems += [
+                reports_rules.TextProblem(f"Rien dans ce rapport ne confirme la phrase « {sentence} »")
+                for sentence in find_unfounded_sentences(chapter.topic, chapter.text, self.facts)
+            ]
+        return problems
 
     def get_problems(self) -> list[EditionProblem]:
         """Return the problems to fix or accept before freezing, those of the chapters first."""

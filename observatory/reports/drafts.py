@@ -2,17 +2,14 @@
 
 from __future__ import annotations
 
-from functools import partial
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.template.loader import render_to_string
 
-from care.models import HelpPage
-from care.page_urls import get_public_page_url
-from observatory.models import Chapter, Edition, Highlight, ObservatorySettings, Report, Target
+from observatory.models import Chapter, Edition, Highlight, ObservatorySettings, Report
 from observatory.reports import rules
 from observatory.reports.content import EditionContent
+from observatory.reports.proposals import propose_sentences
 from observatory.reports.services.reports import open_report
 
 if TYPE_CHECKING:
@@ -20,22 +17,9 @@ if TYPE_CHECKING:
     from observatory.indicators.figures import IndicatorFigure
 
 
-def _render_proposal(topic: str, year: int) -> str:
-    """Return the sentences proposed for a chapter, one a line, whether or not their figures are known."""
-    context = {
-        "topic": topic,
-        "year": year,
-        "has_targets": Target.objects.filter(
-            year=year, indicator__public=True, indicator__in_use=True
-        ).exists,
-        "trials_url": partial(get_public_page_url, HelpPage),
-    }
-    return render_to_string("observatory/reports/proposed_chapter.html", context)
-
-
 def get_missing_figures(chapter: Chapter, content: EditionContent) -> list[IndicatorFigure]:
     """Return the unknown figures of a chapter, and those that its text or the proposed one quotes."""
-    texts = chapter.text + _render_proposal(chapter.topic, content.year)
+    texts = " ".join([chapter.text, *propose_sentences(chapter.topic, content.facts)])
     quoted = rules.find_quoted_codes(texts, content.by_code)
     return [
         figure
@@ -52,13 +36,11 @@ def draft_report(*, year: int, user: User | None = None) -> Report:
     The proposed sentences are the lines of a template. One whose figures are unknown or zero is left out.
     """
     report = open_report(year=year, user=user)
-    figures = EditionContent(Edition.Kind.REPORT, year).by_code
-    known = {code: figure for code, figure in figures.items() if figure["number"] not in ("", "0")}
+    content = EditionContent(Edition.Kind.REPORT, year)
+    known = {code: figure for code, figure in content.by_code.items() if figure["number"] not in ("", "0")}
     for chapter in report.chapters.filter(text="", written_at=None):
-        lines = _render_proposal(chapter.topic, year)
-        kept = " ".join(
-            line.strip() for line in lines.splitlines() if not rules.find_text_problems(line, known)
-        )
+        lines = propose_sentences(chapter.topic, content.facts)
+        kept = " ".join(line for line in lines if not rules.find_text_problems(line, known))
         chapter.text = "".join(f"<p>{part.strip()}</p>" for part in kept.split("<hr>") if part.strip())
         chapter.save(update_fields=["text"])
     return report

@@ -60,13 +60,8 @@ COLUMN_HEADINGS = [
 def get_figures_by_code(content: dict) -> dict[str, dict]:
     """Return the figures in an edition's content, by indicator code."""
     figures = [figure for chapter in content["chapters"] for figure in chapter["figures"]]
-    figures += content.get("other_figures", [])  # An edition from before version 1.2 has none.
+    figures += content["other_figures"]
     return {figure["code"]: figure for figure in figures}
-
-
-def _is_before_version_1_2(content: dict) -> bool:
-    """Return whether an edition was validated with its definitions and its « non comparable » cells."""
-    return "other_figures" not in content
 
 
 def _describe_compared_values(figure: dict) -> str:
@@ -86,15 +81,6 @@ def describe_change(figure: dict) -> str:
     return f"{figure['change']} en un an" if figure["compared"] else ""
 
 
-def get_curves(table: dict) -> list[dict]:
-    """Return the curves of a table, each with its caption, which had another form before version 1.2."""
-    curves = []
-    for curve in table.get("curves", ()):
-        former = curve.get("like_for_like")
-        curves.append({"caption": f"À périmètre égal : {former}" if former else ""} | curve)
-    return curves
-
-
 def get_reading_notes(content: dict) -> list[str]:
     """Return the caveats that apply to an edition. They are printed once, after its key figures."""
     notes = []
@@ -106,7 +92,7 @@ def get_reading_notes(content: dict) -> list[str]:
 
 
 def build_legend(content: dict) -> str:
-    """Return the legend of a new edition. It explains « Masqué » and « Rupture de série » if they occur."""
+    """Return the legend of an edition. It explains « Masqué » and « Rupture de série » if they occur."""
     figures = get_figures_by_code(content).values()
     cells = [figure[name] for figure in figures for name in ("value", "before", "change")]
     for chapter in content["chapters"]:
@@ -117,11 +103,6 @@ def build_legend(content: dict) -> str:
     if SERIES_BREAK in cells:
         sentences.append(BREAK_LEGEND)
     return " ".join(sentences)
-
-
-def get_legend(content: dict) -> str:
-    """Return the legend of an edition. One that was validated without its own explains everything."""
-    return content.get("legend", f"{LEGEND} {MASKED_LEGEND} {BREAK_LEGEND}")
 
 
 def _drop_column(headings: list[str], rows: list[list[str]], heading: str, blank: str) -> None:
@@ -137,8 +118,7 @@ def get_figure_table(chapter: dict, content: dict) -> dict:
 
     Where the totals cover different periods or structures, the two values compared come between them and the
     change. What these cover is said once, under the table, and so is each source that get_coverage_table()
-    does not give. A report's chapter `omits_unknown` figures and columns, unless it was validated without
-    that key.
+    does not give. A report's chapter `omits_unknown` figures and columns. A dashboard's names them.
     """
     year = content["year"]
     rows = []
@@ -151,7 +131,7 @@ def get_figure_table(chapter: dict, content: dict) -> dict:
         if figure in unknown:
             continue
         notes = (
-            figure.get("base", figure["terms"]),  # An edition of version 1.0 has only the terms.
+            figure["base"],
             "provisoire" if figure["provisional"] else "",
             f"cible : {figure['target']}" if figure["target"] else "",
         )
@@ -160,7 +140,7 @@ def get_figure_table(chapter: dict, content: dict) -> dict:
             mark = marks.setdefault(basis, f"({len(marks) + 1})")
             compared += f" {mark}"
         change = figure["change"]
-        if change.startswith(NOT_COMPARABLE) and not _is_before_version_1_2(content):
+        if change.startswith(NOT_COMPARABLE):
             change = ""
         rows.append(
             [
@@ -247,7 +227,7 @@ def _make_table_blocks(table: dict, outlines: dict[str, list]) -> Iterator[Block
     if kind == "picture":
         yield make_picture(b64decode(table["jpeg"]), float(table["ratio"]), table["alt"])
     elif kind == "curves":
-        yield from make_curves(get_curves(table))
+        yield from make_curves(table["curves"])
     elif rows and kind in ("table", "chapter_table"):
         yield Block("table", rows=[table["headings"], *rows])
     elif rows:
@@ -289,22 +269,13 @@ def _make_closing_blocks(content: dict, approval: str) -> Iterator[Block]:
 
 
 def _make_annex_blocks(content: dict, outlines: dict[str, list]) -> Iterator[Block]:
-    has_definitions = _is_before_version_1_2(content)
     yield Block("page_break")
-    yield Block("heading", "Annexe 1 : tableaux" if has_definitions else "Annexe : tableaux")
-    yield Block("note", get_legend(content))
+    yield Block("heading", "Annexe : tableaux")
+    yield Block("note", content["legend"])
     for chapter in content["chapters"]:
         for table in (get_figure_table(chapter, content), *chapter["tables"]):
             if table["display"] == "table" and (table["rows"] or table["note"]):
                 yield from _make_table_blocks(table, outlines)
-    definitions = [
-        (figure["label"], figure["definition"])
-        for figure in get_figures_by_code(content).values()
-        if figure["value"] or figure["before"]
-    ]
-    if has_definitions and definitions:
-        yield Block("heading", "Annexe 2 : définitions")
-        yield Block("table", rows=[("Indicateur", "Définition"), *definitions])
 
 
 def build_document(content: dict, reference: str, approval: str = "") -> BlockDocument:

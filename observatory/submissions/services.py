@@ -128,7 +128,7 @@ def open_collection(
     submissions = []
     for kind, group_by in (
         (Indicator.Respondents.CENTRES, "centre"),
-        (Indicator.Respondents.FACILITIES, "board__organisation"),
+        (Indicator.Respondents.FACILITIES, "facility"),
     ):
         if indicator_ids := [record.pk for record in indicators if record.requested_from == kind]:
             # A total of cases is a number, never a Ratio.

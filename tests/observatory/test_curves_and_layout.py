@@ -269,30 +269,22 @@ def test_published_report_keeps_its_picture_when_the_image_is_deleted():
     assert [table["display"] for table in get_tables("information")] == ["chapter_table"]
 
 
-def test_edition_of_version_1_0_is_still_shown_with_its_terms():
+def test_tables_of_an_edition_come_on_request_with_their_terms():
     observatory_factories.create_indicator_value("annonce.acces", 2026, 30, 40)
-    edition = publish_without_pdf()
-    for stored in rendering.get_figures_by_code(edition.content).values():
-        del stored["base"]
-    del edition.content["other_figures"]
-    Edition.objects.update(content=edition.content)
-    url = f"/observatoire/rapports/{edition.pk}/"
+    url = f"/observatoire/rapports/{publish_without_pdf().pk}/"
     assert 'href="?tableaux=1"' in Client().get(url).text
     assert "30 sur 40" in get_page_text(Client(), f"{url}?tableaux=1")
 
 
-@pytest.mark.parametrize("is_former", [True, False])
-def test_edition_of_version_1_1_keeps_its_definitions_and_its_incomparable_cells(is_former):
+def test_annex_has_neither_definitions_nor_incomparable_cells():
     observatory_factories.create_indicator_value("annonce.acces", 2026, 30, 40)
     content = EditionContent("rapport", 2026).serialize()
     figure = rendering.get_figures_by_code(content)["annonce.acces"]
     figure["change"] = "non comparable"
-    if is_former:
-        del content["other_figures"]
     blocks = rendering.build_document(content, "Version 1").blocks
-    cells = [cell for block in blocks if block.kind == "table" for row in block.rows for cell in row]
-    assert ("non comparable" in cells) is is_former
-    assert (figure["definition"] in cells) is is_former
+    cells = {cell for block in blocks if block.kind == "table" for row in block.rows for cell in row}
+    assert figure["label"] in cells
+    assert cells.isdisjoint({"non comparable", figure["definition"]})
 
 
 def test_table_is_saved_with_its_chapter_and_not_overwritten_from_an_older_page(manager_client):

@@ -97,7 +97,7 @@ def test_curve_draws_the_compared_values_when_the_totals_fall_and_the_change_ris
     observatory_factories.keep_indicators("rcp.dossiers")
     chapters = EditionContent("rapport", 2026).serialize()["chapters"]
     tables = [table for chapter in chapters for table in chapter["tables"]]
-    curves = {curve["label"]: curve for table in tables for curve in rendering.get_curves(table)}
+    curves = {curve["label"]: curve for table in tables for curve in table.get("curves", ())}
     cases = curves["Dossiers présentés en RCP*"]
     assert [point["number"] for point in cases["points"]] == ["23000", "23322"]
     assert normalise_spaces(cases["caption"]) == "+1,4 %** (23 322 contre 23 000)"
@@ -336,7 +336,7 @@ def test_chart_by_site_states_the_coverage_of_each_bar_and_the_omitted_sites():
     assert [(normalise_spaces(label), cases) for label, cases in table.rows] == [
         ("Digestif (couverture : 50 %)", 520)
     ]
-    assert normalise_spaces(table.note).endswith("Hors graphique : Plusieurs localisations.")
+    assert normalise_spaces(table.note).endswith("Hors graphique : Non précisé.")
 
 
 def test_figures_of_meetings_are_not_compared_with_a_partial_first_year(monkeypatch):
@@ -395,7 +395,7 @@ def test_coverage_of_a_year_expects_only_its_own_working_days(first, last, recei
 
 def test_complete_bar_has_no_coverage():
     observatory_factories.record_year_2026({observatory_factories.create_board(): 520})
-    assert get_board_tables(ReportingYear(2026))[1].rows == [("Plusieurs localisations", 520)]
+    assert get_board_tables(ReportingYear(2026))[1].rows == [("Non précisé", 520)]
 
 
 @pytest.mark.parametrize(

@@ -38,6 +38,7 @@ def edition(year=2025, number=1, kind="rapport", published=True):
         "year": year,
         "headlines": [],
         "chapters": [],
+        "other_figures": [],
         "annexes": [],
     }
     return Edition.objects.create(

@@ -5,6 +5,7 @@ from decimal import Decimal
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.html import escape
 
 from association.governance.models import Body, Seat
@@ -13,7 +14,15 @@ from cms.core.rich_text import html_to_text
 from observatory.indicators.services import set_target, snapshot_year_end_values
 from observatory.indicators.sources.care_offer import get_trial_tables
 from observatory.indicators.sources.year import ReportingYear
-from observatory.models import Annex, Chapter, Highlight, Indicator, IndicatorValue, ObservatoryPage
+from observatory.models import (
+    Annex,
+    Chapter,
+    FinanceLine,
+    Highlight,
+    Indicator,
+    IndicatorValue,
+    ObservatoryPage,
+)
 from observatory.reports import rendering
 from observatory.reports.content import EditionContent
 from observatory.reports.drafts import draft_report
@@ -201,11 +210,43 @@ def test_first_draft_claims_neither_targets_nor_a_page_of_trials_that_do_not_exi
     follow_only("essais", "rcp.quorum")
     create_trial(facility=care_factories.create_facility())
     draft_report(year=2026)
-    assert "cibles" not in get_printed_text("evaluation")
+    assert "cibles" not in get_chapter("evaluation").text
     assert get_printed_text("essais").endswith("dans la région.")
     set_target(indicator=Indicator.objects.get(code="rcp.quorum"), year=2027, number=Decimal(90))
     draft_report(year=2027)
     assert "des cibles en 2027" in get_chapter("evaluation", 2027).text
+
+
+ACCOUNTS_SENTENCE = "Le détail des comptes figure en annexe."
+
+
+def list_printed_texts():
+    chapters = EditionContent("rapport", 2026).serialize()["chapters"]
+    return {chapter["key"]: chapter["text"] for chapter in chapters if chapter["text"]}
+
+
+def test_first_draft_of_an_empty_site_claims_no_annex_and_no_work():
+    follow_only("finances", "formations.entreprises")
+    observatory_factories.create_indicator_value("formations.entreprises", 2026, 300, 1000)
+    FinanceLine.objects.create(report=open_report(year=2026), kind="subvention", label="ARS")
+    draft_report(year=2026)
+    texts = list_printed_texts()
+    assert texts.keys() == {"mot", "expertise", "independance"}
+    assert "annexe" not in texts["independance"]
+
+
+def test_claim_that_no_longer_holds_leaves_the_proposal_and_is_a_remark_in_a_written_text():
+    follow_only("pps")
+    report = open_report(year=2026)
+    FinanceLine.objects.create(report=report, kind="subvention", label="ARS", actual=1000)
+    draft_report(year=2026)
+    assert ACCOUNTS_SENTENCE in list_printed_texts()["finances"]
+    FinanceLine.objects.update(actual=None)
+    assert "finances" not in list_printed_texts()
+    assert ACCOUNTS_SENTENCE not in get_remarks()
+    report.chapters.update(written_at=timezone.now())
+    assert ACCOUNTS_SENTENCE in list_printed_texts()["finances"]
+    assert ACCOUNTS_SENTENCE in get_remarks()
 
 
 def test_axes_are_numbered_only_if_all_four_are_printed():
@@ -292,15 +333,13 @@ def test_annex_to_download_from_an_offline_page_is_a_warning():
     assert "pas encore en ligne" in get_remarks()
 
 
-def test_legend_explains_only_what_occurs_unless_the_edition_was_validated_without_one():
+def test_legend_explains_only_what_occurs():
     follow_only("pps")
     open_report(year=2026)
     content = EditionContent("rapport", 2026).serialize()
-    assert rendering.get_legend(content) == rendering.LEGEND
-    del content["legend"]
-    assert rendering.get_legend(content).endswith(f"{rendering.MASKED_LEGEND} {rendering.BREAK_LEGEND}")
+    assert content["legend"] == rendering.LEGEND
     observatory_factories.create_indicator_value("pps.remis", 2026, 3)
     content = EditionContent("rapport", 2026).serialize()
-    assert rendering.get_legend(content).endswith(rendering.MASKED_LEGEND)
+    assert content["legend"].endswith(rendering.MASKED_LEGEND)
     rendering.get_figures_by_code(content)["pps.remis"]["change"] = "rupture de série"
     assert rendering.build_legend(content).endswith(rendering.BREAK_LEGEND)

@@ -63,7 +63,13 @@ def _get_board_sums(year: ReportingYear) -> list[dict]:
             by_state[year.cached(_get_histories)[meeting.board].on(meeting.on)].append(meeting)
     rows = []
     for state, meetings in by_state.items():
-        row = {"state": state, "board": state.board.pk, "centre": state.centre_id, "lines": len(meetings)}
+        row = {
+            "state": state,
+            "board": state.board.pk,
+            "facility": state.facility.pk,
+            "centre": state.centre_id,
+            "lines": len(meetings),
+        }
         for name, (column, denominator) in COUNT_FIELDS_BY_FIGURE.items():
             sums = sum_column(meetings, column, denominator)
             row |= {f"with_{name}": sums.rows, f"n_{name}": sums.total, f"d_{name}": sums.denominator}
@@ -117,7 +123,7 @@ def explain_missing_total(name: str, year: ReportingYear) -> str:
 def get_grouped_totals(
     year: ReportingYear, name: str, by: str = "centre", min_share: float = MIN_COVERAGE
 ) -> dict[int, int | Ratio]:
-    """Return the known totals of a figure, by id of "centre" (3C) or "board"."""
+    """Return the known totals of a figure, by id of "centre" (3C), "board" or "facility"."""
     groups = defaultdict(list)
     for row in year.cached(_get_board_sums):
         groups[row[by]].append(row)

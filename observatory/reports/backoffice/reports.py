@@ -131,7 +131,7 @@ class EditChapterView(ActionView):
     def get_initial(self):
         chapter = self.chapter
         return {
-            "text": figure_editor.show_figures(chapter.text, self.content.by_code),
+            "text": figure_editor.show_figures(self.content.get_text(chapter), self.content.by_code),
             "illustrations": chapter.illustrations,
             "owner": chapter.owner,
             "due_on": chapter.due_on,
@@ -170,7 +170,7 @@ class EditChapterView(ActionView):
             "label": str(chapter),
             "chapter": chapter,
             "objections": content.get_chapter_problems(chapter),
-            "preview": content.render_text(chapter.text),
+            "preview": content.render_text(content.get_text(chapter)),
             "earlier": earlier,
             "typed": rules.find_hardcoded_numbers(chapter.text),
             "is_stale": bool(chapter.text) and html_to_text(self.previous_text) == html_to_text(chapter.text),
