@@ -5,8 +5,9 @@ from importlib import import_module
 
 import pytest
 from django.apps import apps
-from django.core.files.base import ContentFile
 
+from cms.documents.services import add_version
+from observatory.document_kinds import EDITION
 from observatory.models import Chapter, Edition
 from observatory.reports import rendering
 from observatory.reports.content import EditionContent
@@ -17,14 +18,15 @@ from tests.factories import now
 from tests.observatory.factories import create_indicator_value, keep_indicators
 
 pytestmark = pytest.mark.django_db
-migration = import_module("observatory.migrations.0012_convert_report_contents")
+migration = import_module("observatory.migrations.0014_convert_report_contents")
 PDF = b"%PDF-1.4 rapport"
 
 
 def store_edition(number, content, checksum=None):
     edition = Edition(kind="rapport", year=2026, number=number, content=content)
     edition.sha256 = checksum or compute_edition_checksum(content, PDF)
-    edition.file.save("rapport.pdf", ContentFile(PDF))
+    edition.save()
+    add_version(kind=EDITION, record=edition, content=PDF)
     return edition
 
 

@@ -8,7 +8,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('observatory', '0010_baseline'),
+        ('observatory', '0012_drop_own_files'),
         ('organisations', '0013_baseline'),
     ]
 

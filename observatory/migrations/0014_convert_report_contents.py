@@ -4,6 +4,7 @@ import hashlib
 import json
 from copy import deepcopy
 
+from django.core.exceptions import ObjectDoesNotExist
 from django.db import migrations
 
 FULL_LEGEND = (
@@ -33,12 +34,14 @@ def compute_checksum(content, pdf):
     return hashlib.sha256(serialized + hashlib.sha256(pdf).digest()).hexdigest()
 
 
-def get_new_checksum(edition, content):
+def get_new_checksum(apps, edition, content):
     """Return the checksum of a converted content. An edition that already failed its check keeps failing."""
+    documents = apps.get_model("documents", "IssuedDocument").objects
+    versions = documents.filter(kind="observatory.edition", object_id=edition.pk)
     try:
-        with edition.file.open("rb") as file:
+        with versions.latest("version").file.open("rb") as file:
             pdf = file.read()
-    except FileNotFoundError, ValueError:
+    except FileNotFoundError, ObjectDoesNotExist:
         return edition.sha256
     if compute_checksum(edition.content, pdf) != edition.sha256:
         return edition.sha256
@@ -51,7 +54,7 @@ def convert_editions(apps, schema_editor):
         edition = editions.get(pk=pk)
         content = convert_content(edition.content)
         if content != edition.content:
-            editions.filter(pk=pk).update(content=content, sha256=get_new_checksum(edition, content))
+            editions.filter(pk=pk).update(content=content, sha256=get_new_checksum(apps, edition, content))
 
 
 def drop_proposed_outlook(apps, schema_editor):
@@ -60,7 +63,7 @@ def drop_proposed_outlook(apps, schema_editor):
 
 
 class Migration(migrations.Migration):
-    dependencies = [("observatory", "0011_open_trial_counts")]
+    dependencies = [("observatory", "0013_open_trial_counts")]
 
     operations = [
         migrations.RunPython(convert_editions, migrations.RunPython.noop),
