@@ -15,6 +15,7 @@ audit.register(
         "finance.record": "Saisie",
         "finance.allocate": "Paiement",
         "finance.deallocate": "Paiement retiré",
+        "finance.keep_refund_owed": "Somme remboursée, de nouveau due",
         "finance.cancel": "Paiement annulé",
         "finance.export": "Export comptable",
         "finance.close_year": "Clôture de l’exercice",

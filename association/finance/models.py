@@ -27,7 +27,7 @@ from association.people.models import Person
 from cms.core.account_field import account_field
 from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.fields import CleanedField
-from cms.core.french import format_count, french_date, round_to_cents
+from cms.core.french import ZERO_EUROS, format_count, french_date, round_to_cents
 from cms.core.modules import Module, ModuleFieldsMixin
 from cms.security.bank_details import BankDetailsAlertMixin
 
@@ -136,6 +136,8 @@ class Invoice(CustomerRecord):
     #: A rejection clears `deposited_on`, and the next deposit clears the rejection. The audit log keeps both.
     rejected_on = models.DateField("rejet sur Chorus Pro noté le", null=True)
     rejection_reason = models.CharField("motif du rejet", max_length=300, blank=True)
+    #: What was refunded at HelloAsso with no credit note, until staff say why. See `refund_to_explain`.
+    unexplained_refund = euro_field("remboursement à expliquer", default=ZERO_EUROS, editable=False)
     issued_by = account_field("établie par")
     issued_documents = GenericRelation("documents.IssuedDocument")
 
@@ -278,6 +280,16 @@ class Invoice(CustomerRecord):
     @property
     def outstanding(self) -> Decimal:
         return round_to_cents(self.outstanding_sum)
+
+    @property
+    def refund_to_explain(self) -> Decimal:
+        """The part of `outstanding` that is owed only because of a refund which staff have yet to explain."""
+        return min(self.unexplained_refund, self.outstanding) if self.unexplained_refund else ZERO_EUROS
+
+    @property
+    def owes_only_refund(self) -> bool:
+        """Whether `refund_to_explain` is all that is outstanding. The customer is then not asked for it."""
+        return bool(self.refund_to_explain) and self.refund_to_explain == self.outstanding
 
     @property
     def is_cancelled(self) -> bool:

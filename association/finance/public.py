@@ -22,6 +22,7 @@ from association.finance.card.services import read_checkouts, read_soon, start_c
 from association.finance.customer_accounts import get_credit_to_offer
 from association.finance.links import InvoiceLink, InvoiceReturnLink
 from association.finance.models import FinanceSettings, Invoice, Payment
+from association.finance.movements import list_movements
 from association.finance.querysets import PaymentQuerySet
 from association.finance.receipt_download import get_receipt_response
 from association.finance.services.files import get_invoice_pdf
@@ -158,6 +159,7 @@ class InvoicePage(InvoiceReturnPage):
         return super().get(
             request,
             payments=self.get_payments(),
+            movements=list_movements(self.target),
             replacement=replacement,
             has_proof=has_proof,
             credit=get_credit_to_offer(self.target),

@@ -198,6 +198,10 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
             Q(pk__in=invoices.values("pk")) | Q(pk__in=invoices.values("replaced_by"))
         ).unpaid()
 
+    def with_refund_to_explain(self) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
+        """Return the invoices that have a `refund_to_explain`."""
+        return self.filter(unexplained_refund__gt=0).unpaid()
+
     def to_deposit(self) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return what public bodies, which accept invoices only there, await on Chorus Pro.
 

@@ -63,6 +63,17 @@ def unknown_sectors() -> dashboard.DashboardPanel:
     )
 
 
+@dashboard.register(permission="finance.manage_invoice")
+def refunds_to_explain(user: User) -> dashboard.DashboardPanel:
+    return dashboard.build_panel(
+        "Remboursements par carte à expliquer",
+        Invoice.objects.for_staff(user).with_refund_to_explain(),
+        reverse("invoice:index", query={"refunded": "yes"}),
+        describe=lambda invoice: f"{invoice.customer_name}, {euros(invoice.refund_to_explain)}",
+        get_url=lambda invoice: reverse("invoice:remboursement", args=[invoice.pk]),
+    )
+
+
 @dashboard.register(permission="finance.manage_payment")
 def overpayments(user: User) -> dashboard.DashboardPanel:
     url = reverse("payment:index", query={"credit": "yes"})

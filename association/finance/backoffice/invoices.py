@@ -24,12 +24,14 @@ from association.finance.backoffice.chorus_pro import (
 )
 from association.finance.backoffice.customers import BillingDetailsView, SectorsView, link_to_billing_details
 from association.finance.backoffice.free_invoice import FreeInvoiceView
+from association.finance.backoffice.refunds import ExplainRefundView
 from association.finance.card.models import Checkout
 from association.finance.credits import sum_credit
 from association.finance.document_kinds import INVOICE
 from association.finance.documents import render_invoice
 from association.finance.factur_x import Variant
 from association.finance.models import Invoice, Payment
+from association.finance.movements import Movement, list_movements
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.finance.rules import InvoiceState, Source
 from association.finance.services.files import get_invoice_pdf
@@ -81,6 +83,14 @@ def describe_deadline(invoice: Invoice) -> str:
     if invoice.deadline == invoice.due_on:
         return printed
     return f"{capfirst(invoice.deadline_display)} (le document indique le {printed})"
+
+
+def describe_movement(movement: Movement) -> list[str]:
+    """Return the date, the operation, the amount and the note of a row of « Paiements et avoirs »."""
+    payment = movement.payment
+    if movement.on is None:
+        return ["", movement.label, euros(movement.amount), link_to_record(payment)]
+    return [french_date(movement.on), link_to_record(payment), euros(movement.amount), payment.status_display]
 
 
 class InvoiceInspectView(RecordInspectView):
@@ -143,6 +153,9 @@ class InvoiceInspectView(RecordInspectView):
 
     def get_notices(self):
         notices = self.get_deposit_notices()
+        if refunded := self.object.refund_to_explain:
+            text = f"Un remboursement de {euros(refunded)} a été fait chez HelloAsso, sans avoir"
+            notices.append(Notice(f"{text} : indiquez ce qu’il concerne."))
         if self.object.outstanding:
             notices += self.get_dispute_notices()
             notices += get_undelivered_notices(self.object)
@@ -206,18 +219,15 @@ class InvoiceInspectView(RecordInspectView):
 
     def build_settlements_section(self) -> TableSection:
         invoice = self.object
-        rows = [
-            (row.payment.received_on, link_to_record(row.payment), row.amount, row.payment.status_display)
-            for row in invoice.allocations.select_related("payment")
+        cells = [describe_movement(movement) for movement in list_movements(invoice)]
+        cells += [
+            [french_date(row.issued_on), link_to_record(row), euros(row.total), row.reason]
+            for row in invoice.credit_notes.order_by("pk")
         ]
-        rows += [
-            (row.issued_on, link_to_record(row), row.total, row.reason) for row in invoice.credit_notes.all()
-        ]
-        rows += [
-            (row.written_off_on, "Passage en perte", row.amount, row.reason)
+        cells += [
+            [french_date(row.written_off_on), "Passage en perte", euros(row.amount), row.reason]
             for row in invoice.write_offs.filter(reversed_on=None)
         ]
-        cells = [[french_date(day), label, euros(amount), note] for day, label, amount, note in sorted(rows)]
         headings = ["Date", "Opération", "Montant", "Précision"]
         return TableSection("Paiements et avoirs", headings, cells, "Aucun paiement.", tab=SUMMARY_TAB)
 
@@ -243,6 +253,9 @@ def get_reminder_url(*sources: str) -> str:
 class InvoiceFilterSet(WagtailFilterSet):
     unpaid = checkbox_filter("Impayées", lambda queryset, name, value: queryset.unpaid())
     disputed = checkbox_filter("Paiement contesté", lambda queryset, name, value: queryset.disputed())
+    refunded = checkbox_filter(
+        "Remboursement à expliquer", lambda queryset, name, value: queryset.with_refund_to_explain()
+    )
     state = django_filters.MultipleChoiceFilter(
         label="Statut", choices=InvoiceState, widget=CHECKBOXES, distinct=False
     )
@@ -270,6 +283,7 @@ class InvoiceViewSet(RecordViewSet):
     search_order = 55
     ordering = ("-issued_on", "-pk")
     transitions = (
+        ExplainRefundView,
         actions.RecordPaymentView,
         actions.RemindView,
         actions.ResendView,

@@ -271,6 +271,9 @@ def issue_credit_note(
     excess = credited - invoice.outstanding
     if excess > 0:
         _release_payments(invoice, excess, on)
+    if invoice.unexplained_refund:
+        invoice.unexplained_refund = max(invoice.refund_to_explain - credited, ZERO_EUROS)
+        invoice.save(update_fields=["unexplained_refund"])
     credit_note = Invoice(
         **{name: getattr(invoice, name) for name in COPIED_FIELDS},
         seller=get_seller(invoice),

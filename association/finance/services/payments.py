@@ -8,10 +8,12 @@ from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.db.models import F
 
 from association.finance.journal import posting
 from association.finance.journal.models import Journal, JournalEntry
 from association.finance.models import Allocation, Invoice, Payment
+from association.finance.querysets import round_sum
 from association.finance.rules import Series, Source, spread
 from association.finance.services.invoices import (
     check_amount,
@@ -224,7 +226,7 @@ def record_forced_refund(*, payment: Payment, amount: Decimal, on: date) -> Deci
     """Record a refund that has already been made by the payment's own means, whether or not it was owed.
 
     What the payment's credit does not cover is taken from its invoices, the latest settled first. They are
-    owed again.
+    owed again, and staff are asked why: see services/refunds.py.
 
     Returns:
         The euros recorded. They are fewer than `amount` if other refunds have left less of the payment.
@@ -240,6 +242,8 @@ def record_forced_refund(*, payment: Payment, amount: Decimal, on: date) -> Deci
     for allocation, share in zip(allocations, shares, strict=True):
         if share:
             release_allocation(allocation, share, on)
+            refunded = Invoice.objects.filter(pk=allocation.invoice_id)
+            refunded.update(unexplained_refund=round_sum(F("unexplained_refund") + share))
             audit.record(allocation.invoice, "finance.deallocate", changes={"amount": [share, None]})
     if amount:
         refund_payment(

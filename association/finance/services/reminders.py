@@ -63,6 +63,8 @@ def prepare_reminders(invoices: Sequence[Invoice]) -> list[Reminder]:
         doubts = []
         if invoice.pk in bank_doubts:
             doubts.append(bank_doubts[invoice.pk])
+        if invoice.refund_to_explain:
+            doubts.append("Un remboursement par carte reste à expliquer.")
         if invoice.is_imported:
             doubts.append(IMPORTED_PUBLIC_DOUBT if _is_public(invoice) else IMPORTED_DOUBT)
         if invoice.customer_key in in_credit:

@@ -12,7 +12,7 @@ from django.tasks import task
 from django.utils import timezone
 
 from association.finance.card import helloasso
-from association.finance.credits import get_payments_of_all_versions, sum_credit
+from association.finance.credits import get_amount_owed_back
 from association.finance.customer_accounts import get_credit_to_offer
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
@@ -132,10 +132,8 @@ def _get_balance_after_credit(invoice: Invoice) -> str:
 
 
 def _get_amount_owed_back(invoice: Invoice) -> str:
-    """Return the euros that were paid for what a credit note corrects and are not used, or "" if none."""
-    if invoice.corrected_invoice is None:
-        return ""
-    credit = sum_credit(get_payments_of_all_versions(invoice.corrected_invoice).unallocated())
+    """Return the euros that a credit note has left to refund, or "" if there are none."""
+    credit = get_amount_owed_back(invoice) if invoice.is_credit_note else None
     return euros(credit) if credit else ""
 
 

@@ -1,12 +1,14 @@
 """Test objects for the URLs of the ledger."""
 
 from datetime import timedelta
+from decimal import Decimal
 
 from association.finance.links import InvoiceLink, InvoiceReturnLink
 from association.finance.models import BankLine, Invoice, Payment
 from association.finance.services.chorus_pro import record_deposit
 from association.finance.services.files import store_invoice_pdf
 from association.finance.services.invoices import Customer, write_off
+from association.finance.services.payments import record_forced_refund
 from association.organisations.models import Organisation
 from cms.core.dated import today
 from tests.association.finance.factories import make_invoice, pay
@@ -20,6 +22,8 @@ def populate(canary):
     record_deposit(invoices=[make_invoice(customer=customer, subject="Déposée")], deposited_on=today())
     pay(make_invoice(customer=customer), amount=150, reference="Trop-perçu")
     store_invoice_pdf(invoice=Invoice.objects.get(subject="En retard"))
+    refunded = pay(make_invoice(customer=customer, subject="Remboursée"))
+    record_forced_refund(payment=refunded, amount=Decimal(40), on=today())
     for is_ignored in (False, True):
         BankLine.objects.create(booked_on=today(), amount=100, label=f"VIR {canary}", is_ignored=is_ignored)
 
@@ -41,6 +45,7 @@ URL_PARAMETERS = {
     ("/admin/invoice/client/", "pk"): lambda: Organisation.objects.members().first().pk,
     ("/admin/customer_chooser/", "pk"): lambda: Organisation.objects.members().first().pk,
     ("/admin/invoice/rejet/", "pk"): lambda: Invoice.objects.get(subject="Déposée").pk,
+    ("/admin/invoice/remboursement/", "pk"): lambda: Invoice.objects.get(subject="Remboursée").pk,
     ("/admin/invoice/retablir/", "pk"): lambda: Invoice.objects.get(subject="Perdue").pk,
     ("/admin/payment/", "pk"): get_payment_pk,
     ("/paiement/facture/", "token"): lambda: InvoiceLink(Invoice.objects.get(subject="En retard")).token,

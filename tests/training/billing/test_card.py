@@ -352,7 +352,7 @@ def test_participant_is_told_of_the_refund_when_the_employer_takes_over(helloass
     assert reissue.summary.endswith(f"rembourser 180,00 € à {credit_note.customer_name}.")
     store_and_send_invoice.call(credit_note.pk)
     emails = "".join(email.text for email in get_emails_to("pro1@exemple.invalid")).replace("\n", " ")
-    assert "vous remboursera 180,00" in emails and "vous doit à ce jour 180,00" in emails
+    assert "vous remboursera 180,00" in emails and "vous doit 180,00" in emails
     assert reissue.invoices[0].number not in emails
     assert "vous remboursera 180,00" in client.get(RegistrationLink(registration).path).text
     helloasso.refund(180)

@@ -9,6 +9,7 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 
 from association.finance.backoffice.invoices import LEDGER_NUMBER, origin_finders
+from association.finance.backoffice.refunds import seat_cancellers
 from association.finance.rules import Source
 from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, Tone, link, link_to_record
 from cms.backoffice.fields import DatePickerField
@@ -28,6 +29,7 @@ from training.billing.backoffice.session_sales import SessionSalesView
 from training.billing.document_kinds import get_billing_pdf
 from training.billing.models import BillingDocument
 from training.billing.services import issuing, sending
+from training.billing.services.refunds import cancel_refunded_seats
 from training.catalogue.models import CourseSession
 
 # Actions on one billing document: record its acceptance, attach the signed copy, resend it.
@@ -227,3 +229,4 @@ def find_invoiced_session(invoice):
 
 
 origin_finders[Source.TRAINING] = find_invoiced_session
+seat_cancellers[Source.TRAINING] = cancel_refunded_seats

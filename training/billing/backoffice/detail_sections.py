@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.html import format_html, format_html_join
 
-from association.finance.models import Invoice, InvoiceLine, Payment
+from association.finance.models import Invoice, Payment
 from association.finance.rules import InvoiceState
 from cms.backoffice.bars import BarPart, BarsSection, SummaryBar
 from cms.backoffice.display import Tone, link, link_to_record
@@ -22,6 +22,7 @@ from cms.core.modules import is_available
 from training.billing.backoffice.prerequisites import list_invoicing_prerequisites
 from training.billing.document_kinds import STATEMENT
 from training.billing.models import Fee, InvoicedSeat
+from training.billing.seat_payments import SeatPayment, Stage, get_seat_payments
 from training.billing.services.card_credits import get_checkouts
 from training.billing.services.corrections import get_misdated_invoices
 from training.billing.services.fees import fees_to_invoice, get_outdated_invoice_lines, get_session_invoices
@@ -91,7 +92,10 @@ class SalesPart(DetailPart):
             label = "Les dates ou les horaires ont changé : voir les factures qui indiquent les anciens"
             tasks.append((label, reverse("billingdocument:session", args=[self.record.pk])))
         for document in self.invoices:
-            if document.state == InvoiceState.LATE:
+            if document.refund_to_explain:
+                label = f"{document} : indiquer quelle place a été remboursée"
+                tasks.append((label, reverse("invoice:remboursement", args=[document.pk])))
+            elif document.state == InvoiceState.LATE:
                 label = f"{document} : {document.customer_name} n’a pas payé à temps"
                 tasks.append((label, document.get_backoffice_url()))
         for line in self.outdated_lines:
@@ -213,23 +217,22 @@ def get_billing_statuses(session: CourseSession) -> dict[int, str]:
     """Return a label such as « 180,00 €, facture payée » for each fee of a session, by registration ID."""
     if not is_available(Fee):
         return {}
-    statuses = {}
-    for fee in Fee.objects.filter(registration__session=session).select_related("registration"):
-        if fee.registration.state in State.withdrawn() and not fee.is_cancelled_late:
-            statuses[fee.registration_id] = "Rien à payer"
-        else:
-            statuses[fee.registration_id] = f"{euros(fee.price)}, {describe_payer(fee)}"
-    if invoices := get_session_invoices(session).in_bulk():
-        # Those that a credit note has not cancelled get the state of their invoice below.
-        invoiced = session.registrations.filter(invoiced_seats__isnull=False)
-        settled = invoiced.exclude(fee__in=fees_to_invoice(session))
-        statuses |= dict.fromkeys(
-            settled.values_list("pk", flat=True), "Rien à payer, facture annulée par un avoir"
-        )
-    for line in InvoiceLine.objects.uncredited().filter(invoice__in=invoices).select_related("seat"):
-        status = invoices[line.invoice_id].status_display.lower()
-        statuses[line.seat.registration_id] = f"{euros(line.remainder)}, facture {status}"
-    return statuses
+    return {pk: describe_seat_payment(payment) for pk, payment in get_seat_payments(session).items()}
+
+
+def describe_seat_payment(payment: SeatPayment) -> str:
+    amount = euros(payment.amount)
+    if payment.invoice and payment.invoice.owes_only_refund:
+        return f"{amount}, facture payée, remboursement à expliquer"
+    if payment.invoice:
+        return f"{amount}, facture {payment.invoice.status_display.lower()}"
+    if payment.stage == Stage.BILLED_ELSEWHERE:
+        return f"{amount}, facturé hors du site"
+    if payment.stage == Stage.WAIVED:
+        return "Rien à payer, facture annulée par un avoir"
+    if payment.stage == Stage.NOT_OWED:
+        return "Rien à payer"
+    return f"{amount}, {describe_payer(payment.fee)}"
 
 
 def get_fee_section(registration: Registration, user: User) -> FieldsSection:

@@ -267,6 +267,7 @@ def _reissue_invoices(
     payers = _get_payers_to_invoice(session, seat_ids, lines, prepayments)
     stale = _find_stale_invoices(payers, lines, misdated)
     cancelled = [invoice for invoice in invoices if invoice in stale]
+    refunds = {invoice: invoice.refund_to_explain for invoice in cancelled}
     losses = {invoice: invoice.write_offs.filter(reversed_on=None).first() for invoice in cancelled}
     for invoice in cancelled:
         result.credit_notes.append(_cancel_invoice(invoice, reason, notify, user))
@@ -295,6 +296,9 @@ def _reissue_invoices(
         for payment in (payments.for_customer(invoice) | paid_before | prepaid).unallocated().order_by("pk"):
             carry_payment_over(payment=payment, invoice=invoice, user=user)
         [invoice] = lock_invoices([invoice])
+        if refunded := sum((refunds.get(old, ZERO_EUROS) for old in own), ZERO_EUROS):
+            invoice.unexplained_refund = min(refunded, invoice.outstanding)
+            invoice.save(update_fields=["unexplained_refund"])
         for old in own:
             loss = losses.get(old)
             if loss and 0 < invoice.outstanding <= loss.amount:

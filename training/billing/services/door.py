@@ -17,10 +17,10 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros
 from training.billing.models import Fee
 from training.billing.rules import BillingDocumentKind
-from training.billing.services.fees import correct_fee, fees_to_invoice
+from training.billing.seat_payments import SeatPayment, Stage, get_seat_payments
+from training.billing.services.fees import correct_fee
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
-from training.registration.rules.signed_documents import SignedDocumentKind
 from training.registration.services.seats import lock_session
 
 if TYPE_CHECKING:
@@ -58,30 +58,24 @@ class PaymentStatus:
 
 def get_payment_statuses(session: CourseSession) -> dict[int, PaymentStatus]:
     """Return the status of each seat that has a price, by registration ID, in a fixed number of queries."""
-    fees = list(Fee.objects.filter(registration__session=session, price__gt=0))
-    if not fees:
-        return {}
-    lines = InvoiceLine.objects.uncredited().filter(seat__registration__session=session)
-    invoice_ids = dict(lines.values_list("seat__registration", "invoice"))
-    invoices = Invoice.objects.filter(pk__in=lines.values("invoice")).with_balance().in_bulk()
-    to_invoice = set(fees_to_invoice(session).values_list("pk", flat=True))
-    is_billed_elsewhere = session.signed_documents.filter(kind=SignedDocumentKind.INVOICES).exists()
-    statuses = {}
-    for fee in fees:
-        if fee.registration_id in invoice_ids:
-            status = _get_invoiced_status(fee, invoices[invoice_ids[fee.registration_id]])
-        elif is_billed_elsewhere:
-            status = PaymentStatus("Facturé hors du site")
-        elif fee.is_flat and fee.pk not in to_invoice:
-            status = PaymentStatus("Rien à payer")
-        elif fee.payer in THIRD_PARTIES:
-            status = PaymentStatus(f"À facturer {THIRD_PARTIES[fee.payer]}")
-        elif fee.is_flat:
-            status = PaymentStatus(f"Doit {euros(fee.price)}", owed=fee.price)
-        else:
-            status = PaymentStatus("À facturer après la formation")
-        statuses[fee.registration_id] = status
-    return statuses
+    payments = get_seat_payments(session)
+    return {pk: _get_status(payment) for pk, payment in payments.items() if payment.fee.price}
+
+
+def _get_status(payment: SeatPayment) -> PaymentStatus:
+    fee = payment.fee
+    if payment.invoice:
+        return _get_invoiced_status(fee, payment.invoice)
+    if payment.stage == Stage.BILLED_ELSEWHERE:
+        return PaymentStatus("Facturé hors du site")
+    is_owed_afterwards = payment.stage == Stage.EXPECTED and not fee.is_flat
+    if payment.stage != Stage.TO_INVOICE and not is_owed_afterwards:
+        return PaymentStatus("Rien à payer")
+    if fee.payer in THIRD_PARTIES:
+        return PaymentStatus(f"À facturer {THIRD_PARTIES[fee.payer]}")
+    if fee.is_flat:
+        return PaymentStatus(f"Doit {euros(payment.amount)}", owed=payment.amount)
+    return PaymentStatus("À facturer après la formation")
 
 
 def _get_invoiced_status(fee: Fee, invoice: Invoice) -> PaymentStatus:
@@ -89,6 +83,8 @@ def _get_invoiced_status(fee: Fee, invoice: Invoice) -> PaymentStatus:
         return PaymentStatus("Payé", is_paid=True, invoice=invoice)
     if invoice.outstanding <= 0:
         return PaymentStatus("Rien à payer", invoice=invoice)
+    if invoice.owes_only_refund:
+        return PaymentStatus("Remboursement à expliquer", invoice=invoice)
     if fee.payer in THIRD_PARTIES:
         return PaymentStatus(f"Facturé {THIRD_PARTIES[fee.payer]}", invoice=invoice)
     return PaymentStatus(f"Doit {euros(invoice.outstanding)}", owed=invoice.outstanding, invoice=invoice)

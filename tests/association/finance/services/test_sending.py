@@ -104,4 +104,4 @@ def test_credit_note_says_what_the_network_owes_back():
     note = issue_credit_note(invoice=invoice, amount=Decimal(30), reason="Absence", send=False)
     with record_effects() as effects:
         resend_invoice(invoice=note, email=ADDRESS)
-    assert "à ce jour 20,00" in " ".join(effects.messages[0].text.split())
+    assert "vous doit 20,00" in " ".join(effects.messages[0].text.split())

@@ -14,6 +14,7 @@ from tests.association.finance.factories import pay
 from tests.effects import record_effects
 from tests.training.factories import create_session
 from tests.training.rows import EMPLOYER, FUND, HERSELF, create_seat, issue_for, list_queued, reload
+from training.billing.backoffice.detail_sections import get_billing_statuses
 from training.billing.services.door import collect_payment, get_payment_statuses
 from training.registration.models import Registration
 
@@ -84,3 +85,17 @@ def test_cheque_settles_the_invoice_that_exists(event):
     )
 
     assert (payment.means, payment.reference, payment.allocations.get().invoice) == ("cheque", "", invoice)
+
+
+def test_desk_and_lists_agree_on_a_waived_training_and_on_seats_invoiced_elsewhere(lesson):
+    waived = create_seat(lesson, "Waived", "attended", fee=EMPLOYER)
+    issue_credit_note(invoice=issue_for(waived), reason="Offert", send=False)
+    absent = create_seat(lesson, "Absent", "absent", fee=EMPLOYER)
+    assert get_statuses(lesson) == {"Waived": ("Rien à payer", 0), "Absent": ("Rien à payer", 0)}
+    assert get_billing_statuses(lesson) == {
+        waived.pk: "Rien à payer, facture annulée par un avoir",
+        absent.pk: "Rien à payer",
+    }
+    lesson.signed_documents.create(kind="invoices")
+    on_paper = create_seat(lesson, "OnPaper", "attended", fee=EMPLOYER)
+    assert get_billing_statuses(lesson)[on_paper.pk] == f"{euros(100)}, facturé hors du site"
