@@ -143,7 +143,7 @@ def format_count(number: int, words: str) -> str:
     return f"{number} {agree(number, words, ' '.join(plural_words))}"
 
 
-def format_hours(hours: Decimal) -> str:
+def format_hours(hours: Decimal | int) -> str:
     """Return a number of hours in words, unlike a time of day: « 7 heures » or « 1 heure 30 minutes »."""
     whole, minutes = divmod(round(hours * 60), 60)
     if whole and minutes:

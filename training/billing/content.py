@@ -169,8 +169,8 @@ def states_other_schedule(notes: str, phrases: Iterable[str]) -> bool:
 
 def format_attended_hours(fee: Fee) -> str:
     """Return, for example, « 7 heures suivies sur 14 »."""
-    hours = fee.attended_hours
-    attended = "suivie" if hours == 1 else "suivies"
+    hours = fee.attended_hours or 0
+    attended = "suivie" if hours in (0, 1) else "suivies"
     planned = fee.registration.session.hours
     total = format_hours(planned) if hours % 1 or planned % 1 else figure(planned)
     return f"{format_hours(hours)} {attended} sur {total}"

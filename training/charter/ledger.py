@@ -77,11 +77,13 @@ class SignedLine:
     Attributes:
         is_withdrawn: A later signed version of the same year leaves it out.
         account: None if it was never invoiced.
+        noted: The total received that was typed by hand and confirmed before any withdrawal, in euros.
     """
 
     line: FundingLine
     is_withdrawn: bool
     account: LineAccount | None
+    noted: Decimal | None
 
     @property
     def invoiced(self) -> Decimal:
@@ -108,9 +110,14 @@ def get_signed_lines(**filters: object) -> dict[str, SignedLine]:
     rows = rows.select_related("funder", "charter__course").defer("charter__content")
     versions = rows.annotate(is_replaced=Exists(later), is_invoiced=is_invoiced).order_by("charter__version")
     latest = {line.reference: line for line in versions}
+    noted = {
+        line.reference: Decimal(line.charter.received[line.reference])
+        for line in versions
+        if line.reference in line.charter.received
+    }
     accounts = get_line_accounts({line.charter.course_id for line in latest.values() if line.is_invoiced})
     return {
-        reference: SignedLine(line, line.is_replaced, accounts.get(reference))
+        reference: SignedLine(line, line.is_replaced, accounts.get(reference), noted.get(reference))
         for reference, line in latest.items()
     }
 

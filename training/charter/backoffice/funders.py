@@ -124,7 +124,7 @@ class FunderInspectView(RecordInspectView):
         ]
         return TableSection(
             "Financements",
-            ["Formation", "Année", "Objet", "Montant", "Paiement", "Actions"],
+            ["Formation", "Année", "Objet", "Montant", "Statut", "Actions"],
             rows,
             "Aucun financement.",
         )

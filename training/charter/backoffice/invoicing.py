@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from decimal import Decimal
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
@@ -35,7 +34,6 @@ from cms.backoffice.transitions import ActionView
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.french import elide, euros
-from training.charter import register
 from training.charter.backoffice import payments
 from training.charter.backoffice.row_actions import CharterRowActionView
 from training.charter.ledger import SignedLine, get_signed_line, get_signed_lines
@@ -139,10 +137,10 @@ class InvoiceLineView(CharterRowActionView):
         warnings = []
         if untied := invoicing.find_untied_invoices([line.funder], charter.year).get(line.funder):
             warnings.append(payments.describe_untied_invoices(untied, self.request.user))
-        noted = (register.get_earlier_funding(charter).received | charter.received).get(line.reference)
-        if noted and Decimal(noted) > self.signed.invoiced:
+        noted = self.signed.noted
+        if noted and noted > self.signed.invoiced:
             warnings.append(
-                f"Un montant reçu de {euros(Decimal(noted))} est déjà saisi. Enregistrez ce paiement sur la "
+                f"Un montant reçu de {euros(noted)} est déjà saisi. Enregistrez ce paiement sur la "
                 "facture : il ne comptera qu’une fois."
             )
         if payments.is_cancelled(charter.course):

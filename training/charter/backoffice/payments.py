@@ -38,7 +38,7 @@ def can_invoice(line: FundingLine, signed: SignedLine | None, user: User) -> boo
 
 
 def is_cancelled(course: Course) -> bool:
-    return Course.objects.with_cancelled_flag().filter(pk=course.pk, is_cancelled=True).exists()
+    return Course.objects.with_cancelled_flag().get(pk=course.pk).is_cancelled
 
 
 def link_to_invoice(invoice: Invoice, user: User) -> str:
@@ -65,7 +65,15 @@ def describe_account(account: LineAccount) -> str:
 
 def describe_payment(line: FundingLine, signed: SignedLine | None) -> str:
     """Return where a line stands: in the ledger once it is invoiced, or else as staff noted it."""
-    return describe_account(signed.account) if signed and signed.account else line.get_status_display()
+    if signed is None:
+        return line.get_status_display()
+    if signed.account:
+        return describe_account(signed.account)
+    if signed.is_withdrawn:
+        return "Retiré"
+    if signed.noted is not None:
+        return f"{euros(signed.noted)} reçus, sans facture"
+    return line.get_status_display()
 
 
 def build_invoices_sections(lines: Iterable[SignedLine], user: User) -> list[TableSection]:

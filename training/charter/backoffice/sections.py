@@ -132,19 +132,19 @@ def build_funding_section(
         )
     can_record = can_change and charter.state == CharterState.PUBLISHED
     record_link = _render_action_links([("fundingcharter:recu", "Saisir le montant reçu")], charter.pk)
-    for line in funding:
-        if line["withdrawn"]:
-            signed = signed_lines[line["reference"]]
-            is_unexplained = Decimal(line["counted"]) > signed.invoiced
+    for removed in funding:
+        if removed["withdrawn"]:
+            signed = signed_lines[removed["reference"]]
+            is_unexplained = Decimal(removed["counted"]) > signed.invoiced
             action = record_link if can_record and is_unexplained else ""
             payment = describe_payment(signed.line, signed)
             rows.append(
                 [
-                    line["payer"],
-                    line["purpose"],
-                    format_line_amount(line),
+                    removed["payer"],
+                    removed["purpose"],
+                    format_line_amount(removed),
                     payment,
-                    line["agreement"],
+                    removed["agreement"],
                     "",
                     action,
                 ]
@@ -153,7 +153,7 @@ def build_funding_section(
         "Financeur",
         "Objet",
         "Montant",
-        "Paiement",
+        "Statut",
         "Convention",
         "Démarche de l’entreprise",
         "Actions",

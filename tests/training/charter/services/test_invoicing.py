@@ -10,6 +10,7 @@ from association.finance.services.deletion import delete_invoices
 from association.finance.services.invoices import Customer, issue_credit_note, write_off
 from association.finance.services.payments import cancel_payment, refund_payment
 from cms.core.dated import today
+from cms.core.french import euros
 from cms.core.modules import Module
 from tests import factories
 from tests.association.finance.factories import make_invoice, pay, reload_invoice, set_finance_settings
@@ -26,6 +27,8 @@ from tests.training.factories import (
 from tests.training.rows import refused, reload, update
 from training.charter import register
 from training.charter.backoffice.course_part import CharterPart
+from training.charter.backoffice.payments import describe_payment
+from training.charter.ledger import get_signed_line
 from training.charter.models import FundingInvoice, FundingLine
 from training.charter.services import funding, invoicing, received
 from training.charter.services.content import get_year_funding, latest_charter
@@ -140,6 +143,7 @@ def test_corrected_invoice_replaces_the_old_one_and_takes_its_payment_even_under
 @pytest.mark.parametrize(("typed", "unpaid", "paid"), [("2400.00", 0, 2400), ("3000.00", 600, 3000)])
 def test_amount_typed_by_hand_only_adds_what_exceeds_the_invoice(stand, typed, unpaid, paid):
     update(stand.charter, received={stand.reference: typed})
+    assert describe_payment(stand, get_signed_line(stand)).startswith(euros(Decimal(typed)))
     invoice = invoicing.invoice_line(line=stand)
     assert read_register() == (2400, unpaid, paid)
     pay(invoice)
