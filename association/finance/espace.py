@@ -1,5 +1,6 @@
 """« Factures et reçus » in Mon espace, for a person and for the organisations they represent."""
 
+from django.db.models import prefetch_related_objects
 from django.shortcuts import get_object_or_404
 from django.urls import path
 from django.views.generic import TemplateView, View
@@ -23,10 +24,11 @@ class InvoiceListView(PersonalAreaMixin, TemplateView):
     def get_context_data(self, **kwargs):
         invoices = Invoice.objects.visible_to(self.request.user).with_balance()
         payments = Payment.objects.visible_to(self.request.user).filter(cancelled_on=None).with_credit()
+        prefetch_related_objects([self.person], "emails")  # Each link to pay reads them.
         unpaid = []
         for invoice in invoices:
             if invoice.outstanding:
-                card_url = InvoiceLink(invoice).path if helloasso.is_configured() else ""
+                card_url = InvoiceLink(invoice, self.person).path if helloasso.is_configured() else ""
                 unpaid.append((invoice, euros(invoice.outstanding), card_url))
         return super().get_context_data(**kwargs) | {
             "unpaid": unpaid,

@@ -1,15 +1,22 @@
 """The personal links of an invoice."""
 
+from collections.abc import Iterator
+
 from django.db.models import QuerySet
 
 from association.finance.card.models import MAX_READ_DELAY
 from association.finance.models import Invoice
 from association.people.models import Person
-from cms.links.tokens import PersonalLink
+from association.people.organisation_links import Role, get_contact_emails, get_record_keepers
+from cms.links.tokens import PersonalLink, Recipient
 
 
 class InvoiceLink(PersonalLink[Invoice]):
-    """The link that shows one invoice and lets anybody pay it. Its holder was sent the invoice itself."""
+    """The link that shows one invoice and lets anybody pay it.
+
+    Made for a representative or a contact of the customer, it lasts as long as they are one. Without such a
+    reader, it is for the person who is invoiced, or for the address that was given with the invoice.
+    """
 
     purpose = "finance.invoice"
     url_name = "invoice_page"
@@ -21,6 +28,17 @@ class InvoiceLink(PersonalLink[Invoice]):
 
     def get_recipient(self) -> Person | None:
         return self.target.person
+
+    def get_allowed_recipients(self) -> Iterator[Recipient]:
+        yield self.get_recipient()
+        if organisation := self.target.organisation:
+            # Its desks and its own mailbox receive the invoices for lack of anybody else.
+            yield from get_contact_emails(organisation, [Role.BILLING, ""])
+            yield organisation.email
+            yield from get_record_keepers(organisation)
+            if organisation.parent:  # Its representatives see the invoices of its sites in Mon espace.
+                terms = organisation.parent.representatives.authorised().select_related("person")
+                yield from (term.person for term in terms)
 
 
 class InvoiceReturnLink(InvoiceLink):

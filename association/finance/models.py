@@ -131,6 +131,8 @@ class Invoice(CustomerRecord):
     #: The year of the dues or of the training. Income of a later year than the invoice's is deferred.
     income_year = models.PositiveSmallIntegerField("exercice du produit", null=True)
     reason = models.CharField("motif", max_length=300, blank=True)
+    #: Its e-mail was left to the worker, which has not sent it.
+    awaits_email = models.BooleanField("e-mail en attente", default=False)
     reminded_on = models.DateField("dernière relance", null=True)
     deposited_on = models.DateField("déposée sur Chorus Pro le", null=True)
     #: A rejection clears `deposited_on`, and the next deposit clears the rejection. The audit log keeps both.

@@ -3,7 +3,7 @@
 import json
 from collections.abc import Callable
 from decimal import Decimal
-from typing import Any
+from typing import Any, cast
 from uuid import UUID
 
 from django.contrib import messages
@@ -155,7 +155,9 @@ class InvoicePage(InvoiceReturnPage):
             return generated_file_response(get_invoice_pdf(self.target), f"{self.target.number}.pdf")
         has_proof = self.find_proof() is not None
         latest = self.target.get_latest_version()
-        replacement = None if latest == self.target else InvoiceLink(latest)
+        holder = cast(InvoiceLink, self.personal_link).recipient
+        reader = None if holder == self.target.person else holder
+        replacement = None if latest == self.target else InvoiceLink(latest, reader)
         return super().get(
             request,
             payments=self.get_payments(),

@@ -6,6 +6,7 @@ from typing import Any
 from django.db.models import prefetch_related_objects
 
 from association.organisations.models import Organisation
+from association.people.models import Person
 from association.people.organisation_links import Role, format_with_copies, get_copy_addresses
 from association.people.recipients import Recipient, find_organisation_recipients, get_billing_recipient
 
@@ -25,6 +26,11 @@ def get_invoice_recipient(customer: Any) -> Recipient | None:
 def get_copied_organisation(customer: Any) -> Organisation | None:
     """Return the organisation whose contacts are in copy of an invoice, unless it has its own address."""
     return None if customer.person or customer.email else customer.organisation
+
+
+def get_link_reader(invoice: Any, recipient: Recipient) -> Person | str | None:
+    """Return whose `InvoiceLink` an e-mail carries: its recipient's, if they get it through a role."""
+    return recipient.reader if get_copied_organisation(invoice) else None
 
 
 def get_copy_role(organisation: Organisation) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
@@ -102,6 +102,7 @@ def send_copies(
     organisation: Organisation,
     template: str,
     context: Mapping[str, object],
+    get_own_context: Callable[[str], Mapping[str, object]] | None = None,
     addressee: str = "",
     attachments: Collection[AttachmentFile] = (),
     role: str = Role.CORRESPONDENT,
@@ -113,6 +114,7 @@ def send_copies(
     Args:
         context: The variables of the template. They must hold no link that votes or signs: the template
             gets `copy`, and leaves out its button and what it says of the link.
+        get_own_context: It gives the variables that are particular to one address, such as its own link.
         addressee: The name of whoever received the original. It defaults to their address.
         key: What identifies an e-mail that has several originals, so that it is copied once.
         links_to_page: False when the page is about to close.
@@ -120,11 +122,12 @@ def send_copies(
     copy = Copy(addressee or original.address, organisation)
     for address in get_copy_addresses(organisation, original.address, role):
         page_url = get_page_url(organisation, address) if links_to_page else ""
+        own_context = get_own_context(address) if get_own_context else {}
         queue_email(
             kind="membership.copy",
             to=address,
             template=template,
-            context={**context, "copy": copy, "organisation_page_url": page_url},
+            context={**context, **own_context, "copy": copy, "organisation_page_url": page_url},
             recipient=organisation,
             attachments=attachments,
             reply_to=original.reply_to,

@@ -89,7 +89,7 @@ class DepositListView(ActionView):
 
     @cached_property
     def awaiting_order_number(self) -> set[Invoice]:
-        """The documents whose buyer was asked for an order number, and has not answered."""
+        """The documents for which the buyer has yet to answer about an order number."""
         finders = hooks.get_hooks("get_invoices_awaiting_order_number")
         return {invoice for find in finders for invoice in find(self.invoices)}
 

@@ -167,7 +167,9 @@ class ReconciliationView(StatementUploadView):
 
     @cached_property
     def rows(self) -> list[Row]:
-        lines = list(BankLine.objects.pending().order_by("booked_on", "pk"))
+        lines = list(
+            BankLine.objects.pending().prefetch_related("possible_original").order_by("booked_on", "pk")
+        )
         deposits = {debit: find_deposits(debit, lines) for debit in lines if debit.kind == Kind.RETURN}
         debts = [debt for find in hooks.get_hooks("get_uninvoiced_debts") for debt in find()]
         rows = []
@@ -255,6 +257,9 @@ class ChooseInvoicesView(BankLineTransition):
             describe = describe_origin
             label = f"Paiements à annuler, reçus jusqu’au {line.booked_on:%d/%m/%Y}"
             fee_help = "Si ce débit comprend aussi des frais de rejet."
+        if original := line.possible_original:
+            doubt = f"Cette opération est peut-être déjà importée : {original}, « {original.label} »."
+            self.consequences = [doubt, *self.consequences]
         candidates = {get_choice_value((item,)): item for item in items}
         form.fields["candidates"] = forms.TypedMultipleChoiceField(
             label=label,

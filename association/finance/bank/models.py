@@ -69,6 +69,10 @@ class BankLine(models.Model):
     returned_line = models.ForeignKey(
         "self", models.CASCADE, null=True, related_name="returns", verbose_name="encaissement annulé"
     )
+    #: A line of an earlier statement that this one may repeat, in other words or on another day.
+    possible_original = models.ForeignKey(
+        "self", models.SET_NULL, null=True, related_name="+", verbose_name="peut-être déjà importé"
+    )
     is_ignored = models.BooleanField("ignoré", default=False)
     payments = models.ManyToManyField("finance.Payment", related_name="bank_lines", verbose_name="paiements")
 

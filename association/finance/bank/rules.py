@@ -101,13 +101,19 @@ def get_new_transactions(
     for line in (Counter(incoming) - Counter(same_format)).elements():
         by_day[line.booked_on, line.amount].append(line)
     for stored in other_formats:
-        if twins := by_day.get((stored.booked_on, stored.amount)):
+        same_day = by_day.get((stored.booked_on, stored.amount), [])
+        if twins := [twin for twin in same_day if not _quote_other_invoices(twin, stored)]:
             words = get_words(stored.label)
             shared = [len(words & get_words(twin.label)) for twin in twins]
             closest = twins[shared.index(max(shared))]
             if max(shared) or not (words and get_words(closest.label)):
-                twins.remove(closest)
+                same_day.remove(closest)
     return [line for lines in by_day.values() for line in lines]
+
+
+def _quote_other_invoices(first: Transaction, second: Transaction) -> bool:
+    numbers = [find_invoice_numbers(line.label) for line in (first, second)]
+    return all(numbers) and numbers[0].isdisjoint(numbers[1])
 
 
 def is_same_account(account: str, iban: str) -> bool:

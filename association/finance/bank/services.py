@@ -164,7 +164,7 @@ def match_lines(lines: Sequence[BankLine]) -> list[Match]:
     for line, match in matches.items():
         has_returned_invoice = bool(quoted & rules.find_invoice_numbers(line.label))
         match.is_contested = _get_reference(line) in suspects or has_returned_invoice
-        if match.is_contested or line.pk in doubtful_ids:
+        if match.is_contested or line.pk in doubtful_ids or line.possible_original_id:
             match.is_exact = False
     for line in lines:
         if payout := get_payout(line):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import astuple, dataclass, replace
 from datetime import date, timedelta
@@ -9,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from django.db import transaction
 
-from association.finance.bank import returns, rules
+from association.finance.bank import duplicates, returns, rules
 from association.finance.bank.models import BankLine
 from association.finance.bank.rules import Kind, Transaction
 from association.finance.bank.services import get_origins, get_refunds
@@ -38,6 +39,7 @@ class ImportCounts:
         debits: Ordinary debits, which are left out.
         returns: New debits that may undo a payment.
         fees: New debits that look like the bank's fees.
+        doubtful: New lines, of any kind, that may repeat a stored one.
         unbooked: Pending and cancelled lines, which are left out.
     """
 
@@ -47,6 +49,7 @@ class ImportCounts:
     returns: int = 0
     fees: int = 0
     unbooked: int = 0
+    doubtful: int = 0
 
 
 @dataclass(frozen=True)
@@ -144,17 +147,24 @@ def _import_part(statement: Statement, user: User | None) -> ImportCounts:
         [row.as_transaction() for row in stored if row.file_format != statement.file_format],
     )
     credits = [replace(line, kind=returns.get_kind(line)) for line in new if line.amount > 0]
-    _store(credits, statement.file_format, user)  # First, because a debit of this file may mirror one.
+    known = list((Counter(booked) - Counter(new)).elements())
+    earlier = {row.pk: row.as_transaction() for row in stored}
+    # The credits come first, because a debit of this file may mirror one.
+    originals = duplicates.find_possible_originals(credits, known, earlier)
+    rows = _store(credits, originals, statement.file_format, user)
     debits = _classify([line for line in new if line.amount < 0])
-    _store([line for line in debits if line.kind], statement.file_format, user)
+    kept_debits = [line for line in debits if line.kind]
+    originals = duplicates.find_possible_originals(kept_debits, known, earlier)
+    rows += _store(kept_debits, originals, statement.file_format, user)
     kinds = [line.kind for line in debits]
     return ImportCounts(
         new=len(credits),
-        known=len(booked) - len(new),
+        known=len(known),
         debits=kinds.count(Kind.ORDINARY),
         returns=kinds.count(Kind.RETURN),
         fees=kinds.count(Kind.FEE),
         unbooked=statement.pending_count + len(lines) - len(booked),
+        doubtful=len([row for row in rows if row.possible_original_id]),
     )
 
 
@@ -176,7 +186,9 @@ def _classify(debits: Sequence[Transaction]) -> list[Transaction]:
     return classified
 
 
-def _store(lines: Sequence[Transaction], file_format: str, user: User | None) -> None:
+def _store(
+    lines: Sequence[Transaction], originals: Sequence[int | None], file_format: str, user: User | None
+) -> list[BankLine]:
     rows = BankLine.objects.bulk_create(
         BankLine(
             booked_on=line.booked_on,
@@ -184,7 +196,9 @@ def _store(lines: Sequence[Transaction], file_format: str, user: User | None) ->
             label=line.label,
             kind=line.kind.value,
             file_format=file_format,
+            possible_original_id=original,
         )
-        for line in lines
+        for line, original in zip(lines, originals, strict=True)
     )
     audit.record_all(rows, "finance.import_statement", user=user)
+    return rows

@@ -73,7 +73,10 @@ def describe_import(counts: ImportCounts) -> str:
         parts.append(format_count(counts.debits, "débit ignoré"))
     if counts.unbooked:
         parts.append(f"{format_count(counts.unbooked, 'opération ignorée')} (en cours ou annulation)")
-    return ", ".join(parts) + "."
+    sentence = ", ".join(parts) + "."
+    if counts.doubtful:
+        sentence += f" À vérifier : {format_count(counts.doubtful, 'doublon possible')}."
+    return sentence
 
 
 def build_preview_section(statement: Statement) -> TableSection:

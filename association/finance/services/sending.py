@@ -12,13 +12,19 @@ from django.tasks import task
 from django.utils import timezone
 
 from association.finance.card import helloasso
-from association.finance.credits import get_amount_owed_back
+from association.finance.credits import get_amount_owed_back, get_past_payments
 from association.finance.customer_accounts import get_credit_to_offer
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
-from association.finance.recipients import get_copied_organisation, get_copy_role, get_invoice_recipient
+from association.finance.recipients import (
+    get_copied_organisation,
+    get_copy_role,
+    get_invoice_recipient,
+    get_link_reader,
+)
 from association.finance.services.files import store_invoice_pdf
 from association.people.organisation_links import get_page_url, send_copies
+from association.people.recipients import Recipient
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros
@@ -35,8 +41,22 @@ BACKGROUND_DELAY = timedelta(seconds=10)
 
 
 def send_invoice(invoice: Invoice, key: str | None = None) -> Message | None:
-    """Queue an e-mail with an invoice loaded by `with_balance()`. Return None if no address is known."""
+    """Queue the e-mail of a new document, loaded by `with_balance()`.
+
+    Returns:
+        None if no address is known, or for the credit note of an invoice that it has kept from leaving.
+    """
+    if invoice.corrected_invoice_id and _is_cancelled_unsent(invoice.corrected_invoice_id):
+        return None
     return queue_invoice_email([invoice], kind="invoice", template="invoice", key=key)
+
+
+def _is_cancelled_unsent(pk: int) -> bool:
+    """Return whether an invoice was cancelled before its e-mail left. One that was paid must leave anyway."""
+    invoice = Invoice.objects.filter(pk=pk, awaits_email=True).with_balance().first()
+    if invoice is None or not invoice.is_cancelled:
+        return False
+    return not get_past_payments(Invoice.objects.filter(pk=pk)).exists()
 
 
 def queue_invoice_email(
@@ -65,12 +85,13 @@ def queue_invoice_email(
     context = _get_email_context(invoices) | {"name": recipient.name}
     organisation = get_copied_organisation(first)
     page_url = get_page_url(organisation, recipient.reader) if organisation and first.outstanding else ""
+    links = _get_links_context(invoices, recipient)
     message = queue_email(
         kind=f"finance.{kind}",
         key=key,
         to=recipient.address,
         template=template,
-        context=context | {"organisation_page_url": page_url},
+        context=context | links | {"organisation_page_url": page_url},
         recipient=recipient.record,
         related_record=first,
         attachments=attachments,
@@ -82,6 +103,9 @@ def queue_invoice_email(
             organisation=organisation,
             template=template,
             context=context,
+            get_own_context=lambda address: _get_links_context(
+                invoices, Recipient(address, "", organisation)
+            ),
             addressee=recipient.name,
             attachments=attachments,
             role=get_copy_role(organisation),
@@ -89,17 +113,19 @@ def queue_invoice_email(
     return message
 
 
+def _get_links_context(invoices: Sequence[Invoice], recipient: Recipient) -> dict[str, object]:
+    rows = []
+    for invoice in invoices:
+        link = InvoiceLink(invoice, get_link_reader(invoice, recipient))
+        rows.append({"invoice": invoice, "url": link.url, "outstanding": euros(invoice.outstanding)})
+    return {"url": rows[0]["url"], "rows": rows}
+
+
 def _get_email_context(invoices: Sequence[Invoice]) -> dict[str, object]:
-    rows = [
-        {"invoice": invoice, "url": InvoiceLink(invoice).url, "outstanding": euros(invoice.outstanding)}
-        for invoice in invoices
-    ]
     how_to_pay = FinanceSettings.current().payment_instructions
     printed = {invoice.seller.get("how_to_pay") or how_to_pay for invoice in invoices}
     return {
         "invoice": invoices[0],
-        "url": rows[0]["url"],
-        "rows": rows,
         "has_dues": any(invoice.is_unpaid_call for invoice in invoices),
         "has_attachments": not all(invoice.is_imported for invoice in invoices),
         "takes_cards": helloasso.is_configured(),
@@ -139,6 +165,7 @@ def _get_amount_owed_back(invoice: Invoice) -> str:
 
 def send_invoice_later(invoice: Invoice) -> None:
     """Leave the PDF and the e-mail of a new invoice to the worker. Call it in the issuing transaction."""
+    Invoice.objects.filter(pk=invoice.pk).update(awaits_email=True)
     store_and_send_invoice.using(run_after=timezone.now() + BACKGROUND_DELAY).enqueue(invoice.pk)
 
 
@@ -146,10 +173,15 @@ def send_invoice_later(invoice: Invoice) -> None:
 def store_and_send_invoice(pk: int) -> None:
     """Store the PDF of an invoice and e-mail it, once even if the task restarts after a crash.
 
-    One that was cancelled meanwhile still leaves, since its credit note names it. The e-mail then says so.
+    One that was cancelled meanwhile is only stored, and so is its credit note.
     """
+    with transaction.atomic():
+        # A credit note takes the same lock, so that both documents leave or neither does.
+        Invoice.objects.select_for_update().get(pk=pk)
+        is_dropped = _is_cancelled_unsent(pk)
+        Invoice.objects.filter(pk=pk).update(awaits_email=is_dropped)
     invoice = Invoice.objects.with_balance().get(pk=pk)
-    if send_invoice(invoice, key=f"finance.invoice:{pk}") is None:
+    if is_dropped or send_invoice(invoice, key=f"finance.invoice:{pk}") is None:
         store_invoice_pdf(invoice=invoice)
 
 
@@ -166,8 +198,9 @@ def resend_invoice(*, invoice: Invoice, email: str = "", user: User | None = Non
     invoice = Invoice.objects.with_balance().get(pk=invoice.pk)
     changes = {"email": [invoice.email, email]} if email != invoice.email else None
     invoice.email = email
-    invoice.save(update_fields=["email"])
-    if send_invoice(invoice) is None:
+    invoice.awaits_email = False
+    invoice.save(update_fields=["email", "awaits_email"])
+    if queue_invoice_email([invoice], kind="invoice", template="invoice") is None:
         raise BusinessRuleError(NO_ADDRESS)
     audit.record(invoice, "finance.resend", user=user, changes=changes)
 

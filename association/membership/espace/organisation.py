@@ -23,10 +23,11 @@ from association.membership.rules.lifecycle import Status
 from association.membership.services.certificates import issue_certificate
 from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
-from association.people.models import Affiliation
+from association.people.models import Affiliation, Person
 from cms.backoffice.private_files import generated_file_response
 from cms.core.dated import has_ended, today
 from cms.documents.services import read_document
+from cms.forms.views import EditLockMixin
 from cms.site.pages.layout.pagination import paginate
 
 PEOPLE_PER_PAGE = 50
@@ -75,10 +76,14 @@ class OrganisationsView(PersonalAreaMixin, TemplateView):
         return self.render_to_response(self.get_context_data(representations=rows))
 
 
-class OrganisationView(OrganisationPage, OverviewMixin, TemplateView):
+class OrganisationView(OrganisationPage, OverviewMixin, EditLockMixin, TemplateView):
     title = "Mon organisation"
     template_name = "association/membership/espace/organisation/detail.html"
     access = Access(keeps_record=True, sees_invoices=True, sees_training=True)
+
+    @property
+    def reader(self) -> Person | None:
+        return self.person
 
     def post(self, request: HttpRequest, pk: int) -> HttpResponse:
         if not self.takes_order_number:

@@ -18,7 +18,6 @@ from association.organisations.models import Organisation
 from association.people.organisation_links import OrganisationLink
 from cms.backoffice.link_permissions import can_open_url
 from cms.backoffice.transitions import ActionView
-from cms.core.dated import today
 
 
 class SendPageLinkView(ActionView):
@@ -48,10 +47,16 @@ class SendPageLinkView(ActionView):
 
     def get_consequences(self) -> list[str]:
         sentences = super().get_consequences()
-        if call := services.get_rejected_call(self.organisation):
+        call = services.get_call_to_correct(self.organisation)
+        if call and call.rejected_on:
             sentences.append(
                 f"À ceux qui voient les factures, l’e-mail annonce le rejet de l’appel {call.number} "
                 f"(« {call.rejection_reason} ») et demande les bonnes références."
+            )
+        elif call:
+            sentences.append(
+                "À ceux qui voient les factures, l’e-mail demande le n° d’engagement de l’appel "
+                f"{call.number}."
             )
         return sentences
 
@@ -80,15 +85,12 @@ class SendPageLinkView(ActionView):
 
 
 def get_references_request_urls(invoices: Iterable[Invoice]) -> dict[int, str]:
-    """Return, by primary key of this year's rejected calls, the screen that asks the member to correct it."""
-    dues = Due.objects.filter(
-        invoice__in=[invoice for invoice in invoices if invoice.rejected_on],
-        year=today().year,
-        membership__organisation__in=OrganisationLink.get_queryset(),
-    )
+    """Return, by primary key of the calls that lack references, the screen that asks the member for them."""
+    lacking = services.get_invoices_lacking_references(list(invoices))
+    dues = Due.objects.filter(invoice__in=lacking, invoice__organisation__in=OrganisationLink.get_queryset())
     query = {"next": reverse("invoice:chorus")}
     urls = {
         invoice: reverse("membership:page_link", args=[organisation], query=query)
-        for invoice, organisation in dues.values_list("invoice", "membership__organisation")
+        for invoice, organisation in dues.values_list("invoice", "invoice__organisation")
     }
     return {invoice: url for invoice, url in urls.items() if can_open_url(url)}

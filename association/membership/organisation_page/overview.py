@@ -4,23 +4,25 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from django import forms
 from django.contrib import messages
+from django.db.models import prefetch_related_objects
 from django.http import HttpResponse
-from django.shortcuts import redirect
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.functional import cached_property
 
 from association.finance.customer_accounts import Account
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
-from association.finance.rules import MAX_ORDER_NUMBER_LENGTH
 from association.finance.services.chorus_pro import get_corrected_since_rejection
 from association.membership.confirmations.confirmed_parts import get_participation
 from association.membership.organisation_page import services
+from association.membership.organisation_page.forms import InvoiceReferencesForm, OrderNumberForm
 from association.organisations.models import Organisation
+from association.people.models import Person
 from cms.core.cleaners import normalize_line
 from cms.core.errors import BusinessRuleError
 from cms.core.modules import Module, is_enabled
+from cms.forms.concurrent_edits import merge_edits
 
 if TYPE_CHECKING:
     from django.views.generic import TemplateView as ViewBase
@@ -30,54 +32,12 @@ else:
 MAX_SETTLED_INVOICES_SHOWN = 30
 
 
-class OrderNumberForm(forms.Form):
-    year = forms.TypedChoiceField(
-        coerce=int,
-        widget=forms.HiddenInput,
-        error_messages={"invalid_choice": "Cette cotisation n’attend pas de n° d’engagement."},
-    )
-    order_number = forms.CharField(
-        label="N° d’engagement ou de commande",
-        max_length=MAX_ORDER_NUMBER_LENGTH,
-        required=False,
-        help_text="Il ne sera repris sur aucune autre facture.",
-    )
-    service_code = forms.CharField(
-        label="Code service Chorus Pro",
-        max_length=100,
-        required=False,
-        help_text="Si votre établissement en exige un. Il est repris sur vos prochaines factures.",
-    )
-
-    def __init__(self, *args: Any, organisation: Organisation, asked_year: str = "", **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        years = services.get_order_years(organisation)
-        self.fields["year"].choices = [(year, str(year)) for year in years]  # type: ignore[attr-defined]
-        year = next((year for year in years if str(year) == asked_year), years[0])
-        self.year_shown = year
-        self.is_asked_year_over = asked_year.isdecimal() and asked_year < str(year)
-        #: Each year has its own form, so that a number is never carried to another by changing a field.
-        self.other_years = [other for other in years if other != year]
-        call = services.get_call(organisation, year)
-        # Staff may have corrected the call since the organisation gave its references.
-        self.initial = {
-            "year": year,
-            "order_number": getattr(call, "order_number", "") or organisation.get_order_number(year),
-            "service_code": getattr(call, "service_code", "") or organisation.service_code,
-        }
-
-    def clean_order_number(self) -> str:
-        return normalize_line(self.cleaned_data["order_number"])
-
-    def clean_service_code(self) -> str:
-        return normalize_line(self.cleaned_data["service_code"])
-
-
 class OverviewMixin(ViewBase):
     """Give a page about an organisation its invoices and participation, and take its order number."""
 
-    #: The Organisation, and the Access of the reader. A view may give either as a property.
+    #: The Organisation, the Person or the address that reads, and their Access. Each may be a property.
     organisation: Any
+    reader: Any
     access: Any
 
     @cached_property
@@ -97,10 +57,15 @@ class OverviewMixin(ViewBase):
             context["participation"] = get_participation(self.organisation, training_only)
         context["order_form"] = self.get_order_form() if self.takes_order_number else None
         context["expects_order_number"] = self.expects_order_number()
-        return super().get_context_data(**context | kwargs)
+        context |= kwargs
+        if context["order_form"]:
+            context |= self.get_invoice_forms_context(context["order_form"], kwargs.get("refused_form"))
+        return super().get_context_data(**context)
 
     def get_account(self) -> dict[str, object]:
         """Return what is owed, and each invoice with the path of its own page."""
+        if isinstance(self.reader, Person):
+            prefetch_related_objects([self.reader], "emails")  # Each of their links reads them.
         account = Account.of_ledger().for_organisation(self.organisation)
         unpaid = account.unpaid
         others = account.invoices.exclude(pk__in=[invoice.pk for invoice in unpaid])[
@@ -109,9 +74,9 @@ class OverviewMixin(ViewBase):
         return {
             "owed": account.owed,
             "credit": account.credit,
-            "unpaid": [(invoice, InvoiceLink(invoice).path) for invoice in unpaid],
+            "unpaid": [(invoice, InvoiceLink(invoice, self.reader).path) for invoice in unpaid],
             "corrected": get_corrected_since_rejection(unpaid),
-            "others": [(invoice, InvoiceLink(invoice).path) for invoice in others],
+            "others": [(invoice, InvoiceLink(invoice, self.reader).path) for invoice in others],
             "how_to_pay": FinanceSettings.current().payment_instructions,
         }
 
@@ -119,16 +84,47 @@ class OverviewMixin(ViewBase):
         """Return whether the form of the order number is shown unfolded."""
         organisation = self.organisation
         is_public = organisation.sector == Organisation.Sector.PUBLIC
-        is_asked = "order" in self.request.POST or "cotisation" in self.request.GET
+        is_asked = "year" in self.request.POST or "cotisation" in self.request.GET
         return is_public or organisation.requires_order_number or is_asked
 
     def get_order_form(self, data: Any = None) -> OrderNumberForm:
         asked_year = (data or {}).get("year") or self.request.GET.get("cotisation", "")
         return OrderNumberForm(data, organisation=self.organisation, asked_year=asked_year)
 
+    def get_invoice_forms_context(
+        self, order_form: OrderNumberForm, refused_form: InvoiceReferencesForm | None
+    ) -> dict[str, object]:
+        """Return a form for each invoice that can take references, except the call of `order_form`."""
+        invoices = services.get_invoices_open_to_references(self.organisation)
+        invoices = [invoice for invoice in invoices if invoice != order_form.call]
+        lacking = services.get_invoices_lacking_references(invoices)
+        forms = {row: InvoiceReferencesForm(invoice=row, is_awaited=row in lacking) for row in invoices}
+        if refused_form:
+            forms[refused_form.invoice] = refused_form
+        return {"invoice_forms": list(forms.values()), "awaits_references": bool(lacking)}
+
+    def save_invoice_references(self) -> HttpResponse:
+        """Save the form of one invoice and redirect, or show the page again with its errors."""
+        number = normalize_line(self.request.POST["invoice"])
+        invoice = get_object_or_404(Invoice, organisation=self.organisation, number=number)
+        form = InvoiceReferencesForm(self.request.POST, invoice=invoice, is_awaited=True)
+        merge_edits(form, record=None)
+        if not form.is_valid():
+            return self.render_to_response(self.get_context_data(refused_form=form))
+        try:
+            services.give_references(organisation=self.organisation, invoice=invoice, **form.cleaned_data)
+        except BusinessRuleError as error:
+            messages.error(self.request, str(error))
+        else:
+            messages.success(self.request, f"Merci. Les références du document {number} sont enregistrées.")
+        return redirect(self.request.path)
+
     def save_order_number(self) -> HttpResponse:
         """Save the form of the order number and redirect, or show the page again with its errors."""
+        if "invoice" in self.request.POST:
+            return self.save_invoice_references()
         form = self.get_order_form(self.request.POST)
+        merge_edits(form, record=None)
         if form.is_valid():
             try:
                 call = services.give_order_number(organisation=self.organisation, **form.cleaned_data)

@@ -1,4 +1,4 @@
-"""Services of a member's page: who sees which part, its links, and the order number of the year's dues."""
+"""Services of a member's page: who sees which part, its links, and the order numbers that it gives."""
 
 from __future__ import annotations
 
@@ -7,12 +7,14 @@ from dataclasses import dataclass
 from datetime import date
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import F, Q
 from django.utils.timezone import localdate
 
 from association.finance.journal.models import FinancialYear
 from association.finance.models import Invoice
+from association.finance.rules import Source
 from association.finance.services import chorus_pro
+from association.finance.services.invoices import lock_invoices
 from association.membership.confirmations.services.proposals import add_message
 from association.membership.models import Due
 from association.membership.representatives.models import Representative
@@ -96,8 +98,8 @@ def give_order_number(
 ) -> Invoice | None:
     """Record the references that a member wants on the call for its dues of one year.
 
-    A call that is already issued takes them too, unless it is on Chorus Pro or in a closed year. Staff
-    then get a message among the change proposals.
+    A call that is already issued takes them too, unless it is on Chorus Pro or, without having been
+    rejected, in a closed year. Staff then get a message among the change proposals.
 
     Returns:
         The call of that year as it now stands, or None if it is not issued yet.
@@ -133,7 +135,30 @@ def give_order_number(
 
 def can_take_references(call: Invoice) -> bool:
     is_in_open_year = call.issued_on.year > FinancialYear.get_last_closed()
-    return is_in_open_year and not call.is_imported and call.deposited_on is None
+    may_change = is_in_open_year or call.rejected_on is not None
+    return may_change and not call.is_imported and call.deposited_on is None
+
+
+def get_invoices_open_to_references(organisation: Organisation) -> list[Invoice]:
+    """Return an organisation's unpaid invoices that are not on Chorus Pro, and so can take references."""
+    invoices = Invoice.objects.filter(organisation=organisation, person=None, deposited_on=None)
+    return [invoice for invoice in invoices.unpaid() if not invoice.is_imported]
+
+
+@transaction.atomic
+def give_references(
+    *, organisation: Organisation, invoice: Invoice, order_number: str, service_code: str
+) -> None:
+    """Put on one invoice, and on no other, the references that its customer gives for it.
+
+    Raises:
+        BusinessRuleError: The invoice is another customer's, or is settled or deposited by now.
+    """
+    [invoice] = lock_invoices([invoice])
+    if invoice not in get_invoices_open_to_references(organisation):
+        raise BusinessRuleError(f"« {invoice} » : ce document est déjà déposé ou soldé, et ne change plus.")
+    chorus_pro.correct_references(invoice=invoice, order_number=order_number, service_code=service_code)
+    audit.record(invoice, ANSWER_ACTION)
 
 
 def get_members_without_order_number(year: int, only: Organisation | None = None) -> list[Organisation]:
@@ -179,19 +204,46 @@ def get_unanswered_requests(year: int) -> dict[int, date]:
 
 
 def get_calls_awaiting_order_number(invoices: Collection[Invoice]) -> list[Invoice]:
-    """Return the calls, among some invoices, whose member was asked for a number and has not answered."""
-    years = dict(Due.objects.filter(invoice__in=invoices).values_list("invoice", "year"))
+    """Return the calls, among some, whose member has yet to answer about their order number."""
+    dues = Due.objects.filter(invoice__in=invoices, invoice__organisation=F("membership__organisation"))
+    years = dict(dues.values_list("invoice", "year"))
     unanswered = {year: get_unanswered_requests(year) for year in set(years.values())}
     calls = [invoice for invoice in invoices if invoice.pk in years and not invoice.order_number]
-    return [call for call in calls if call.organisation_id in unanswered[years[call.pk]]]
+    silent = [call for call in calls if call.organisation_id in unanswered[years[call.pk]]]
+    return silent + _get_transfers_without_number(invoices)
 
 
-def get_rejected_call(organisation: Organisation) -> Invoice | None:
-    """Return this year's call for dues if it was rejected on Chorus Pro and is not corrected yet."""
-    call = get_call(organisation, today().year)
-    if call is None or not (call.rejected_on and call.outstanding):
-        return None
-    return None if chorus_pro.get_corrected_since_rejection([call]) else call
+def _get_transfers_without_number(invoices: Collection[Invoice]) -> list[Invoice]:
+    """Return the dues that a public member took over in a merger, and about which it has said nothing.
+
+    The number that it gave for its own dues does not cover them.
+    """
+    dues = Due.objects.filter(
+        invoice__in=invoices,
+        invoice__order_number="",
+        invoice__organisation__sector=Organisation.Sector.PUBLIC,
+        invoice__organisation__in=OrganisationLink.get_queryset(),
+    )
+    transferred = dues.exclude(invoice__organisation=F("membership__organisation"))
+    keys = {str(key) for key in transferred.values_list("invoice", flat=True)}
+    answers = AuditEntry.objects.get_for_model(Invoice).filter(action=ANSWER_ACTION, object_id__in=keys)
+    keys -= set(answers.values_list("object_id", flat=True))
+    return [invoice for invoice in invoices if str(invoice.pk) in keys]
+
+
+def get_invoices_lacking_references(invoices: Collection[Invoice]) -> list[Invoice]:
+    """Return those of some unpaid invoices that are rejected and not corrected, or taken over unnumbered."""
+    corrected = chorus_pro.get_corrected_since_rejection(invoices)
+    rejected = [invoice for invoice in invoices if invoice.rejected_on and invoice not in corrected]
+    return rejected + [
+        invoice for invoice in _get_transfers_without_number(invoices) if not invoice.rejected_on
+    ]
+
+
+def get_call_to_correct(organisation: Organisation) -> Invoice | None:
+    """Return a call for dues, of any year, that cannot be deposited until the member gives its references."""
+    calls = [row for row in get_invoices_open_to_references(organisation) if row.source == Source.DUES]
+    return next(iter(get_invoices_lacking_references(calls)), None)
 
 
 def get_order_recipients(organisations: Collection[Organisation]) -> dict[int, list[Recipient]]:
@@ -264,7 +316,7 @@ def send_page_links(
 ) -> None:
     """E-mail some of an organisation's representatives and contacts the link to its page, once a day at most.
 
-    The e-mail asks those who see its invoices to correct a call that Chorus Pro has rejected.
+    The e-mail asks those who see its invoices for the references of `get_call_to_correct()`.
 
     Raises:
         BusinessRuleError: The organisation is not admitted.
@@ -272,7 +324,7 @@ def send_page_links(
     check_has_page(organisation)
     readers = get_readers(organisation)
     recipients = [recipient for address, (recipient, _) in readers.items() if address in addresses]
-    _send_links(organisation, recipients, rejected_call=get_rejected_call(organisation))
+    _send_links(organisation, recipients, call_to_correct=get_call_to_correct(organisation))
     audit.record(organisation, "membership.send_page_link", user=user)
 
 
@@ -307,13 +359,13 @@ def _send_links(
     organisation: Organisation,
     recipients: Iterable[Recipient],
     order_year: int | None = None,
-    rejected_call: Invoice | None = None,
+    call_to_correct: Invoice | None = None,
     is_requested: bool = False,
 ) -> None:
     for recipient in recipients:
         call = None
-        if rejected_call and get_access(organisation, recipient.reader).sees_invoices:
-            call = rejected_call
+        if call_to_correct and get_access(organisation, recipient.reader).sees_invoices:
+            call = call_to_correct
         occasion = call.number if call else order_year
         url = OrganisationLink(organisation, recipient.reader).url
         key = f"membership.page_link:{organisation.pk}:{occasion}:{today()}:{recipient.address}"
@@ -325,7 +377,7 @@ def _send_links(
                 "organisation": organisation,
                 "name": recipient.name,
                 "order_year": order_year,
-                "rejected_call": call,
+                "call_to_correct": call,
                 "url": f"{url}?cotisation={order_year}" if order_year else url,
             },
             recipient=recipient.record,

@@ -12,6 +12,7 @@ from association.finance.bank.rules import Kind
 from association.finance.bank.statement_import import examine_statement
 from association.finance.bank.statements.reading import read_statements
 from cms.core.errors import BusinessRuleError
+from cms.core.french import euros
 from tests.association.finance.factories import make_archive
 from tests.cms.imports.helpers import xlsx_bytes
 from tests.files import DOCX, make_zip, make_zip_bomb
@@ -88,7 +89,7 @@ def read(content):
 def test_statement_is_read(bank):
     statement = read(STATEMENTS[bank])
     credit, debit = statement.transactions
-    assert not statement.problems
+    assert not statement.problems and not statement.gaps
     assert (credit.booked_on, credit.amount, debit.amount) == (date(2025, 3, 3), Decimal("1250.50"), -12)
     assert credit.label.count("HÔPITAL") == credit.label.count("F2025-0001") == 1
 
@@ -231,3 +232,44 @@ def add_camt_balances(closing):
 def test_balances_that_do_not_add_up_raise_a_doubt(db, content, gap_count):
     doubts = examine_statement(content.encode("cp1252")).doubts
     assert sum("il manque peut-être une opération" in doubt for doubt in doubts) == gap_count
+
+
+RUNNING = ["03/03/2025;A;;100,00;1 100,00", "04/03/2025;B;30,00;;1 070,00", "05/03/2025;C;;5,00;1 075,00"]
+MOVES = [row.rpartition(";")[0] for row in RUNNING]
+FRAMED = ["01/03/2025;Ancien solde;20,00;", *MOVES, "31/03/2025;Solde;;55,00"]
+
+
+def read_table(rows, title=""):
+    return read("\n".join([title, "Date;Libellé;Débit;Crédit;Solde", *rows]))
+
+
+@pytest.mark.parametrize(
+    ("title", "rows"),
+    [
+        ("", RUNNING),
+        ("", RUNNING[::-1]),
+        ("", [RUNNING[0], MOVES[1], RUNNING[2], ";Solde au 09/04/2025;;;9,00"]),
+        ("", FRAMED),
+        ("Solde en fin de période;;;+55,00", [*MOVES[::-1], "Solde en début de période;;;-20,00"]),
+    ],
+    ids=["running", "newest-first", "some-rows", "own-rows", "above-the-headings"],
+)
+def test_balances_of_a_table_reveal_a_missing_line(title, rows):
+    whole = read_table(rows, title)
+    assert (len(whole.transactions), whole.gaps, whole.problems) == (3, [], [])
+    [gap] = read_table([row for row in rows if ";B;" not in row], title).gaps
+    assert "il manque peut-être une opération" in gap
+
+
+def test_gap_names_its_line_and_both_amounts():
+    [gap] = read_table([RUNNING[2], RUNNING[0]]).gaps
+    assert all(text in gap for text in ("Ligne 3.", euros(1075), euros(1105)))
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [[RUNNING[1], RUNNING[0], RUNNING[2]], [f"{row};370,00" for row in MOVES]],
+    ids=["sorted", "constant"],
+)
+def test_balances_that_do_not_follow_the_rows_raise_no_doubt(rows):
+    assert read_table(rows).gaps == []

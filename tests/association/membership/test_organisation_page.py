@@ -34,11 +34,13 @@ from cms.core.dated import today
 from cms.mail.models import Message
 from tests import factories
 from tests.association.finance.factories import make_invoice, set_finance_settings
+from tests.association.finance.rows import create_invoice
 from tests.association.governance import factories as governance
 from tests.association.membership.application_helpers import create_confirmed_application, review_and_accept
 from tests.association.membership.dues_factories import create_prepared_due, reload_due
 from tests.clock import advance_clock
 from tests.cms.backoffice.helpers import get_html
+from tests.cms.forms.helpers import read_form
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("blank_invoices")]
@@ -311,3 +313,23 @@ def test_page_shows_and_accepts_only_what_the_role_allows(client, due, hospital)
     assert client.post(paths[TRAINING], order).status_code == 403
     assert client.post(paths[ACCOUNTS], {"exact": "oui"}).status_code == 403
     assert "porte désormais ces références" in get_html(client.post(paths[ACCOUNTS], order, follow=True))
+
+
+def test_two_contacts_answer_for_two_documents_and_a_removed_one_loses_her_links(client, due, hospital):
+    current = call(due)
+    rejected = create_invoice(
+        organisation=hospital, order_number="EJ-OLD", rejected_on=today(), rejection_reason="N° inconnu"
+    )
+    path = OrganisationLink(hospital, ASSISTANT).path
+    page = client.get(path)
+    for field, invoice in (("year", current), ("invoice", rejected)):
+        form = read_form(page, having=field) | {"order": "oui"}
+        client.post(path, form | {"order_number": f"EJ-{field}"})
+        client.post(path, form | {"service_code": "DAF"})
+        assert "quelle version garder" in client.post(path, form | {"order_number": "EJ-LATE"}).text
+        invoice.refresh_from_db()
+        assert (invoice.order_number, invoice.service_code) == (f"EJ-{field}", "DAF")
+    invoice_path = re.search(r"/paiement/facture/[^/]+/", page.text)[0]
+    assert client.get(invoice_path).status_code == 200
+    hospital.contacts.filter(email=ASSISTANT).delete()
+    assert client.get(f"{invoice_path}?pdf").status_code == 404

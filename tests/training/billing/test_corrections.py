@@ -41,9 +41,9 @@ def pay(invoice, amount):
     record_payment(invoices=[invoice], amount=Decimal(amount), received_on=today())
 
 
-def correct(registration, **values):
+def correct(registration, notify=False, **values):
     correct_fee(fee=registration.fee, **values)
-    return reissue_documents(registrations=[registration], reason="Correction", notify=False)
+    return reissue_documents(registrations=[registration], reason="Correction", notify=notify)
 
 
 def assert_books_balance():
@@ -74,17 +74,15 @@ def test_payments_follow_any_sequence_of_prices_and_stay_with_their_payer(event)
     assert_books_balance()
 
 
-def test_invoice_that_is_cancelled_before_it_leaves_says_so(event):
+def test_invoice_that_is_cancelled_before_it_leaves_is_not_mailed(event):
     registration, _ = register(session=event, person=create_professional(1), fee={"payer": "person"})
     issue_document(event)
-    [cancelled] = correct(registration, price=Decimal(100)).invoices
-    result = correct(registration, price=Decimal(120))
+    [cancelled] = correct(registration, notify=True, price=Decimal(100)).invoices
+    result = correct(registration, notify=True, price=Decimal(120))
+    earlier_count = len(get_emails_to("pro1@exemple.invalid"))
     for document in (cancelled, *result.credit_notes, *result.invoices):
         store_and_send_invoice.call(document.pk)
-    first, credit_note, last = get_emails_to("pro1@exemple.invalid")[-3:]
-    assert first.subject.startswith(f"{cancelled} (document annulé)")
-    assert "ne le payez pas" in first.text.replace("\n", " ")
-    assert "Sur ce que vous avez payé" not in credit_note.text
+    [last] = get_emails_to("pro1@exemple.invalid")[earlier_count:]
     assert "annulé" not in last.subject and "Merci de régler 120,00" in last.text
 
 

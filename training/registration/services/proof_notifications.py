@@ -4,7 +4,7 @@ from django.tasks import task
 
 from association.finance.links import InvoiceLink
 from association.finance.models import Invoice, InvoiceLine
-from association.finance.recipients import get_invoice_recipient
+from association.finance.recipients import get_invoice_recipient, get_link_reader
 from cms.mail.services import queue_email
 from cms.ops.jobs.recovery import resumable
 from training.billing.models import Fee
@@ -41,7 +41,7 @@ def announce_proofs_later(session_id: int) -> None:
             _announce_proof(
                 session,
                 to=recipient.address,
-                url=InvoiceLink(invoice).url,
+                url=InvoiceLink(invoice, get_link_reader(invoice, recipient)).url,
                 key=f"invoice:{invoice.pk}:proof",
                 is_order=False,
                 is_invoiced=True,

@@ -32,6 +32,7 @@ class CsvLayout:
 
     Attributes:
         direction: The column that says « D » or « C » when the amounts have no sign.
+        balance: The column of the balance after each transaction.
         start: The index of the first row of transactions.
         min_cells: The number of cells under which a row is a balance.
         is_guessed: Whether the headings were not recognised, so that a person must check the columns.
@@ -45,6 +46,7 @@ class CsvLayout:
     status: int | None = None
     currency: int | None = None
     account: int | None = None
+    balance: int | None = None
     start: int = 0
     min_cells: int = 0
     is_guessed: bool = False

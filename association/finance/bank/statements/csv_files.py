@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import replace
 from decimal import Decimal
+from functools import partial
 from itertools import zip_longest
 from typing import Any
 
 from association.finance.bank.rules import Transaction
+from association.finance.bank.statements.balances import Step, check_steps
 from association.finance.bank.statements.base import (
     NO_LABEL,
     UNKNOWN_FORMAT_MESSAGE,
@@ -37,6 +40,7 @@ HEADINGS = {
     "status": ("(statut|etat)(del?(operation|atransaction))?", "(transaction)?(status|state)"),
     "currency": ("devise", "(payment)?currency"),
     "account": ("ibanducompte|accountiban|accountnum(ber)?|numero(de|du)?compte",),
+    "balance": ("solde.*", "(running|account)?balance"),
 }
 LABEL_HEADINGS = re.compile(
     "libelle|label|detail|reference|information|motif|contrepartie|counterparty|descri"
@@ -45,7 +49,7 @@ PENDING_PATTERN = re.compile("en cours|en attente|a venir|non compta|pending|pro
 CANCELLED_PATTERN = re.compile("annul|rejet|refus|echou|echec|impay|retourn|cancel|declin|rever|fail|reject")
 BOOKED_PATTERN = re.compile("$|execut|effectu|comptabilis|valid|termin|realis|regle|settled|complet|book")
 BALANCE_PATTERN = re.compile(
-    r"(ancien|nouveau) solde|solde (au|initial|final|precedent|crediteur|debiteur)\b"
+    r"(ancien|nouveau) solde|solde$|solde (au|initial|final|precedent|crediteur|debiteur|en debut|en fin)\b"
 )
 #: An IBAN, or an account number of at least eleven characters, in the lines above the headings.
 ACCOUNT_PATTERN = re.compile(r"\bFR\d\d(?: ?[\dA-Z]){23}\b|\b\d{6}[\dA-Z]{5,17}\b")
@@ -94,45 +98,78 @@ def _read_table(kind: str, rows: list[list[str]], columns: Mapping[str, Any] | N
     title = " ; ".join(cell for row in rows[: layout.start] for cell in row)
     account_match = ACCOUNT_PATTERN.search(title)
     account = account_match[0] if account_match else ""
+    steps: dict[str, list[Step]] = defaultdict(list)
+    for number, row in enumerate(rows[: layout.start], 1):
+        steps[account].append(Step(number, None, _read_balance_row(layout, row)))
     for number, row in enumerate(rows[layout.start :], layout.start + 1):
         if row and not any(row[1:]) and (account_title := ACCOUNT_TITLE_PATTERN.fullmatch(row[0])):
             account = account_title[1]
         with statement.reading(f"Ligne {number}"):
-            _read_row(statement, layout, row, account)
+            line = _read_row(statement, layout, row, account)
+            if line is None:
+                steps[account].append(Step(number, None, _read_balance_row(layout, row)))
+            elif not line.is_cancelled:
+                steps[line.account].append(Step(number, line, _read_balance(row, layout.balance)))
+    for account_steps in steps.values():
+        check_steps(statement, account_steps)
     return statement
 
 
-def _read_row(statement: Statement, layout: CsvLayout, row: list[str], account: str) -> None:
-    """Add a row to the statement, unless it is a title, a balance or a total."""
+def _get_cell(row: list[str], index: int | None) -> str:
+    return row[index] if index is not None and index < len(row) else ""
 
-    def get(index: int | None) -> str:
-        return row[index] if index is not None and index < len(row) else ""
 
+def _read_balance(row: list[str], column: int | None) -> Decimal | None:
+    """Return the euros in a cell, or None if the row has no amount there."""
+    text = _get_cell(row, column)
+    return parse_amount(text) if text and not get_refusal(parse_amount, text) else None
+
+
+def _read_balance_row(layout: CsvLayout, row: list[str]) -> Decimal | None:
+    """Return the balance that a row such as « Ancien solde » states, or None for any other row."""
+    titles = [text for text in map(fold_text, row) if BALANCE_PATTERN.match(text)]
+    if not titles:
+        return None
+    if debit := _read_balance(row, layout.debit):
+        return -abs(debit)
+    balance = _read_balance(row, layout.balance)
+    if balance is None:
+        balance = _read_balance(row, layout.amount)
+    if balance is None:
+        return None
+    direction = _get_cell(row, layout.direction)
+    is_debit = "debiteur" in titles[0] or direction.upper().startswith(("D", "-"))
+    return -abs(balance) if is_debit else balance
+
+
+def _read_row(statement: Statement, layout: CsvLayout, row: list[str], account: str) -> Transaction | None:
+    """Add a row to the statement and return it, unless it is pending, a title, a balance or a total."""
+    get = partial(_get_cell, row)
     day = get(layout.day)
     status = fold_text(get(layout.status))
     label = join_label(*map(get, layout.labels))
     if PENDING_PATTERN.match(status):
         statement.pending_count += 1
-        return
+        return None
     is_cancelled = bool(CANCELLED_PATTERN.match(status))
     if is_cancelled and not day:  # It may have no date of settlement.
         day = next((cell for cell in row if not get_refusal(parse_date, cell)), "")
     if len(row) < layout.min_cells or BALANCE_PATTERN.match(fold_text(label)):
-        return
+        return None
     if not day[:1].isdigit() and (
         label == NO_LABEL
         or not re.search(r"\d", get(layout.amount) + get(layout.debit))
         or re.search("solde|total", fold_text(" ".join(row)))
     ):
-        return
+        return None
     if not (is_cancelled or BOOKED_PATTERN.match(status)):
         raise BusinessRuleError(f"Le statut « {get(layout.status)[:30]} » est inconnu.")
     check_currency(get(layout.currency))
     amount = _parse_signed_amount(get(layout.amount), get(layout.debit), get(layout.direction))
     account = get(layout.account) or account
-    statement.transactions.append(
-        Transaction(parse_date(day), amount, label, account=account, is_cancelled=is_cancelled)
-    )
+    line = Transaction(parse_date(day), amount, label, account=account, is_cancelled=is_cancelled)
+    statement.transactions.append(line)
+    return line
 
 
 def _parse_signed_amount(amount_cell: str, debit_cell: str, direction_cell: str) -> Decimal:

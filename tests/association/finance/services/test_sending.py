@@ -1,5 +1,6 @@
 """Tests of who is e-mailed an invoice, and of what the e-mail says."""
 
+import re
 from decimal import Decimal
 
 import pytest
@@ -7,7 +8,8 @@ from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from association.finance.services.invoices import issue_credit_note
+from association.finance.links import InvoiceLink
+from association.finance.services.invoices import Customer, issue_credit_note
 from association.finance.services.sending import (
     queue_invoice_email,
     resend_invoice,
@@ -105,3 +107,38 @@ def test_credit_note_says_what_the_network_owes_back():
     with record_effects() as effects:
         resend_invoice(invoice=note, email=ADDRESS)
     assert "vous doit 20,00" in " ".join(effects.messages[0].text.split())
+
+
+@pytest.mark.parametrize(
+    ("credited", "is_paid", "has_left", "email_count"),
+    [(100, False, False, 0), (30, False, False, 2), (100, True, False, 2), (100, False, True, 2)],
+)
+def test_invoice_cancelled_before_it_leaves_stays_with_its_credit_note(
+    credited, is_paid, has_left, email_count
+):
+    invoice = make_invoice(customer=Customer("OPCO", email=ADDRESS), send=True, in_background=True)
+    if is_paid:
+        pay(invoice)
+    with record_effects() as effects:
+        if has_left:
+            store_and_send_invoice.call(invoice.pk)
+        issue_credit_note(invoice=invoice, amount=Decimal(credited), reason="Erreur")
+        store_and_send_invoice.call(invoice.pk)
+    assert effects.emails == [("finance.invoice", ADDRESS)] * email_count
+    assert any("ne le payez pas" in " ".join(row.text.split()) for row in effects.messages) == is_paid
+
+
+def test_link_of_each_contact_ends_with_their_role():
+    hospital = create_member(billing_email="compta@ch.invalid")
+    add_contact(organisation=hospital, role="billing", email="daf@ch.invalid")
+    with record_effects() as effects:
+        send(create_invoice(organisation=hospital))
+        send(create_invoice(organisation=hospital, email=ADDRESS))
+    tokens = [re.search(r"/paiement/facture/(\S+)/", message.text)[1] for message in effects.messages]
+    assert [InvoiceLink.load(token).recipient for token in tokens] == [
+        "compta@ch.invalid",
+        "daf@ch.invalid",
+        None,
+    ]
+    hospital.contacts.filter(email="daf@ch.invalid").update(role="training")
+    assert [InvoiceLink.load(token) is not None for token in tokens] == [True, False, True]

@@ -201,11 +201,11 @@ def test_chosen_readers_get_their_link_and_only_those_who_see_invoices_read_of_a
     ],
 )
 def test_call_that_is_accepted_paid_or_corrected_is_not_shown_as_rejected(member, hospital, fields, then):
-    assert services.get_rejected_call(hospital) is None
+    assert services.get_call_to_correct(hospital) is None
     call = create_due(member, call=fields).invoice
     if then:
         then(call)
-    assert services.get_rejected_call(hospital) is None
+    assert services.get_call_to_correct(hospital) is None
 
 
 def test_link_is_sent_on_request_only_to_those_who_may_open_the_page(hospital):
@@ -218,3 +218,47 @@ def test_link_is_sent_on_request_only_to_those_who_may_open_the_page(hospital):
         (KIND, address) for address in ("a@clinique.invalid", ACCOUNTS, ACCOUNTS, DIRECTOR)
     ]
     assert effects.actions == []
+
+
+def test_references_go_on_the_invoice_that_they_were_given_for_even_in_a_closed_year(member, hospital):
+    FinancialYear.objects.create(year=2020, closed_on=today())
+    fields = {"order_number": "EJ-OLD", "issued_on": date(2020, 12, 31)} | REJECTED
+    rejected = create_due(member, year=2020, call=fields).invoice
+    current = create_due(member, call={}).invoice
+    assert services.get_call_to_correct(hospital) == rejected
+    with record_effects() as effects:
+        services.give_references(
+            organisation=hospital, invoice=rejected, order_number="EJ-2", service_code=""
+        )
+    assert (effects.actions, effects.emails) == (["finance.chorus_pro", services.ANSWER_ACTION], [])
+    assert [reload(row).order_number for row in (rejected, current, hospital)] == ["EJ-2", "", ""]
+    assert services.get_call_to_correct(hospital) is None
+
+
+def test_only_its_own_unpaid_invoices_that_are_not_deposited_take_a_members_references(hospital):
+    create_payment(paid := create_invoice(organisation=hospital))
+    for invoice in (
+        paid,
+        create_invoice(organisation=hospital, deposited_on=today()),
+        create_invoice(organisation=hospital, number="H2020-0001"),
+        create_invoice(organisation=factories.OrganisationFactory()),
+    ):
+        with pytest.raises(BusinessRuleError, match="ne change plus"):
+            services.give_references(
+                organisation=hospital, invoice=invoice, order_number="1", service_code=""
+            )
+
+
+@pytest.mark.parametrize("number", ["EJ-2", ""])
+def test_balance_taken_over_by_a_public_member_awaits_an_answer_of_its_own(hospital, number):
+    balance = create_due(create_membership(), call={"organisation": hospital}).invoice
+    clinic = create_membership(sector="private").organisation
+    private = create_due(create_membership(), call={"organisation": clinic}).invoice
+    give(hospital, "EJ-1")
+    assert services.get_calls_awaiting_order_number([reload(balance), private]) == [balance]
+    with record_effects() as effects:
+        services.send_page_links(organisation=hospital, addresses=[ACCOUNTS])
+    assert balance.number in effects.messages[0].subject
+    services.give_references(organisation=hospital, invoice=balance, order_number=number, service_code="DAF")
+    assert (reload(balance).order_number, reload(hospital).order_number) == (number, "EJ-1")
+    assert services.get_calls_awaiting_order_number([reload(balance)]) == []
