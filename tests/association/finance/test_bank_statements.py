@@ -250,7 +250,7 @@ def read_table(rows, title=""):
         ("", RUNNING[::-1]),
         ("", [RUNNING[0], MOVES[1], RUNNING[2], ";Solde au 09/04/2025;;;9,00"]),
         ("", FRAMED),
-        ("Solde en fin de période;;;+55,00", [*MOVES[::-1], "Solde en début de période;;;-20,00"]),
+        ("Solde en fin de période;;55,00;", [*MOVES[::-1], "Solde en début de période;;;-20,00"]),
     ],
     ids=["running", "newest-first", "some-rows", "own-rows", "above-the-headings"],
 )

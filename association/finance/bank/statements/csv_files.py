@@ -130,16 +130,18 @@ def _read_balance_row(layout: CsvLayout, row: list[str]) -> Decimal | None:
     titles = [text for text in map(fold_text, row) if BALANCE_PATTERN.match(text)]
     if not titles:
         return None
-    if debit := _read_balance(row, layout.debit):
-        return -abs(debit)
-    balance = _read_balance(row, layout.balance)
-    if balance is None:
-        balance = _read_balance(row, layout.amount)
-    if balance is None:
+    columns = (layout.balance, layout.amount, layout.debit)
+    amounts = [amount for column in columns if (amount := _read_balance(row, column)) is not None]
+    if not amounts:
         return None
-    direction = _get_cell(row, layout.direction)
-    is_debit = "debiteur" in titles[0] or direction.upper().startswith(("D", "-"))
-    return -abs(balance) if is_debit else balance
+    balance = next(filter(None, amounts), amounts[0])
+    # The Caisse d'Épargne writes the title in place of the date, and a signed amount in either column.
+    follows_columns = not BALANCE_PATTERN.match(fold_text(_get_cell(row, layout.day)))
+    is_in_debit_column = follows_columns and bool(_read_balance(row, layout.debit))
+    has_debit_mark = _get_cell(row, layout.direction).upper().startswith(("D", "-"))
+    if is_in_debit_column or has_debit_mark or "debiteur" in titles[0]:
+        return -abs(balance)
+    return balance
 
 
 def _read_row(statement: Statement, layout: CsvLayout, row: list[str], account: str) -> Transaction | None:
