@@ -68,7 +68,7 @@ def test_two_secretaries_see_each_others_check_ins(open_page_as_role, meeting):
     first.goto(console_url(meeting))
     other.goto(console_url(meeting))
     # The field has the focus, so typing and pressing Enter checks a member in.
-    first.keyboard.type("hopitaux 1")
+    first.keyboard.type("alix hopitaux 1")
     first.keyboard.press("Enter")
     expect(first.get_by_text("Hôpitaux 1 : arrivée enregistrée")).to_be_visible()
     expect(first.get_by_label("Enregistrer une arrivée")).to_have_value("")
@@ -142,7 +142,7 @@ def test_name_sent_with_enter_is_not_searched_for_afterwards(open_page_as_role, 
     page.clock.pause_at(page.evaluate("Date.now() / 1000 + 60"))
     searches = []
     page.on("request", lambda request: SEARCH.search(request.url) and searches.append(request))
-    page.keyboard.type("hopitaux 1")
+    page.keyboard.type("alix hopitaux 1")
     page.keyboard.press("Enter")
     expect(page.get_by_text("Hôpitaux 1 : arrivée enregistrée")).to_be_visible()
     with page.expect_response(REFRESH):

@@ -300,10 +300,10 @@ def open_console(secretary, day: date) -> None:
 
 
 def check_in(secretary, names: list[str]) -> None:
-    """Type each name at the door, then Enter."""
+    """Type each director's name at the door, then Enter."""
     field = secretary.get_field("Enregistrer une arrivée")
     for name in names:
-        field.fill(name)
+        field.fill(f"Anne {name}")
         field.press("Enter")
         expect(field).to_have_value("")
 

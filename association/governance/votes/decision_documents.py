@@ -21,8 +21,10 @@ from association.governance.votes.result_sheet import are_figures_withheld
 from association.governance.votes.result_wording import (
     describe_count_steps,
     describe_majority_rule,
+    describe_non_voters,
     describe_paper_count,
     describe_vote_totals,
+    name_non_voters,
     rank_options,
     redact_candidate_names,
 )
@@ -122,6 +124,8 @@ def render_result_sheet_pdf(result_sheet: dict) -> bytes:
         "on": result_sheet["day"],
         "outcome": BallotOutcome(result_sheet["outcome"]).label,
         "votes": _describe_votes(result_sheet),
+        "non_voters": describe_non_voters(result_sheet),
+        "non_voter_names": name_non_voters(result_sheet),
         "ranking": ranking,
         "paper_count": describe_paper_count(result_sheet),
         "steps": describe_count_steps(result_sheet),

@@ -15,6 +15,7 @@ from association.governance.votes.result_wording import (
     FIGURES_WITHHELD_MESSAGE,
     describe_count,
     describe_election_details,
+    describe_non_voters,
     describe_paper_ballots,
     describe_recorded_votes,
     describe_turnout,
@@ -143,17 +144,30 @@ def _get_result_block(ballot: Ballot) -> Block:
     sentence = (
         f"{'Soumise' if method.startswith('au ') else 'Mise aux voix'} {method}, la résolution {outcome}."
     )
-    is_plain = voted == ballot.total_weight == sum(box.elector_count for box in ballot.boxes)
-    turnout = "" if is_plain else f"Participation : {describe_turnout(ballot)}."
+    turnout = _describe_participation(ballot)
     if ballot.state == Ballot.State.REDONE:
         return Block("text", f"{sentence} {turnout}")
     return Block("text", turnout, lead=sentence)
+
+
+def _describe_participation(ballot: Ballot) -> str:
+    """Say how many voted on a text and how many did not, or return "" if all cast their single vote."""
+    non_voters = describe_non_voters(ballot.result_sheet)
+    if non_voters and ballot.in_writing:  # Its electors are only those who voted.
+        return f"{non_voters}."
+    voted = get_weighted_totals(ballot.result_sheet).ballots
+    if voted == ballot.total_weight == sum(box.elector_count for box in ballot.boxes):
+        return ""
+    turnout = f"Participation : {describe_turnout(ballot)}."
+    return f"{turnout} {non_voters}." if non_voters else turnout
 
 
 def _get_round_blocks(election: Resolution, ballot: Ballot) -> Iterator[Block]:
     """Yield how a round was held, then who is elected, in bold unless the round was held again."""
     result_sheet = ballot.result_sheet
     clauses = [describe_turnout(ballot), *describe_election_details(result_sheet)]
+    if non_voters := describe_non_voters(result_sheet):
+        clauses.insert(1, non_voters)
     name = get_round_name(ballot)
     yield Block("text", f"{name}, {describe_voting_method(ballot)} : {' ; '.join(clauses)}.")
     stands = ballot.state != Ballot.State.REDONE

@@ -56,6 +56,7 @@ def build_result_sheet(ballot: Ballot, tallies: Sequence[Tally], others: Sequenc
     voter_count = sum(tally.ballots for tally in tallies)
     posts = {"posts": _serialize_posts(resolution)} if resolution.is_election else {}
     return posts | {
+        **_serialize_non_voters(ballot, tallies, others, is_withheld=not published),
         "version": RESULT_FORMAT_VERSION,
         "body": str(meeting.body),
         "meeting": meeting.title,
@@ -80,6 +81,32 @@ def build_result_sheet(ballot: Ballot, tallies: Sequence[Tally], others: Sequenc
         "receipts": get_ballot_receipts(ballot),
         "corrections": ballot.corrections,
     }
+
+
+def _serialize_non_voters(
+    ballot: Ballot, tallies: Sequence[Tally], others: Sequence[Tally], *, is_withheld: bool
+) -> dict[str, dict]:
+    """Return the "non_voters" entry of a sheet, or nothing if everybody voted.
+
+    They are named if each vote is recorded by name. Their votes are None if the figures are withheld.
+    """
+    totals = sum_tallies(ballot.boxes, tallies)
+    count = sum(box.elector_count for box in ballot.boxes) - totals.unweighted.ballots
+    votes = ballot.total_weight - totals.weighted.ballots
+    meeting = ballot.resolution.item.meeting
+    members = []
+    if meeting.is_consultation:  # Its only electors are those who voted.
+        silent = meeting.participants.voting().exclude(elector_entries__ballot=ballot)
+        members = list(silent.with_names())
+        count = len(members)
+        votes = sum(member.vote_weight for member in members)
+    elif count and not ballot.secret and not any(tally.ballots for tally in others):
+        roll = _get_participants_by_id(meeting)
+        members = [roll[elector.participant_id] for elector in ballot.electors.filter(voted=False)]
+    if not count:
+        return {}
+    names = [format_participant(member) for member in members]
+    return {"non_voters": {"count": count, "votes": None if is_withheld else votes, "names": names}}
 
 
 def get_total_votes(ballot: Ballot) -> int:

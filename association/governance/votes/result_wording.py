@@ -17,7 +17,7 @@ from association.governance.votes.rules.decisions import (
 from association.governance.votes.rules.majorities import MajorityRule
 from association.governance.votes.rules.seat_allocation import ElectionMethod
 from association.governance.votes.rules.tallies import AGAINST, FOR
-from cms.core.french import add_article, elide, format_count, format_list
+from cms.core.french import add_article, agree, elide, format_count, format_list
 from cms.privacy.mentions import REDACTED_PLACEHOLDER
 
 #: Displayed instead of the figures when they would reveal a secret vote.
@@ -91,7 +91,27 @@ def describe_recorded_votes(ballot: Ballot) -> list[str]:
     for answer, electors in electors_by_answer.items():
         if names := [_describe_elector(elector, is_weighted=is_weighted) for elector in electors]:
             lines.append(f"{labels[answer]} ({len(names)}) : {' ; '.join(names)}.")
+    if ballot.in_writing and (silent := name_non_voters(ballot.result_sheet)):
+        lines.append(silent)
     return lines
+
+
+def describe_non_voters(result_sheet: dict) -> str:
+    """Return « 57 membres n’ont pas pris part au vote », with their votes if these differ, or ""."""
+    non_voters = result_sheet.get("non_voters")
+    if not non_voters:
+        return ""
+    count = non_voters["count"]
+    votes = "" if non_voters["votes"] in (None, count) else f" ({non_voters['votes']} voix)"
+    return f"{format_count(count, 'membre')}{votes} {agree(count, 'n’a', 'n’ont')} pas pris part au vote"
+
+
+def name_non_voters(result_sheet: dict) -> str:
+    """Return « N’ont pas voté (2) : Mme A ; M. B. », or "" unless each vote is recorded by name."""
+    names = result_sheet.get("non_voters", {}).get("names")
+    if not names:
+        return ""
+    return f"{agree(len(names), 'N’a', 'N’ont')} pas voté ({len(names)}) : {' ; '.join(names)}."
 
 
 def _describe_elector(elector: dict, *, is_weighted: bool) -> str:
@@ -104,14 +124,17 @@ def _describe_elector(elector: dict, *, is_weighted: bool) -> str:
 
 
 def describe_ballot_result(ballot: Ballot) -> str:
-    """Describe in one line the outcome of a closed ballot, its count and the required majority.
+    """Describe in one line the outcome of a closed ballot, its count, the majority and who did not vote.
 
     Example: « Rejetée : 48 voix pour, 46 contre ; il en fallait 63 (deux tiers de 94) ».
     """
     if ballot.resolution.is_election:
-        return _describe_election_result(ballot.result_sheet)
-    mark = ";" if are_figures_withheld(ballot.result_sheet) else ":"
-    return f"{BallotOutcome(ballot.outcome).label} {mark} {describe_count(ballot)}"
+        result = _describe_election_result(ballot.result_sheet)
+    else:
+        mark = ";" if are_figures_withheld(ballot.result_sheet) else ":"
+        result = f"{BallotOutcome(ballot.outcome).label} {mark} {describe_count(ballot)}"
+    non_voters = describe_non_voters(ballot.result_sheet)
+    return f"{result}. {non_voters}" if non_voters else result
 
 
 def describe_count(ballot: Ballot, *, is_brief: bool = False) -> str:
@@ -159,11 +182,15 @@ def is_unanimous(result_sheet: dict) -> bool:
     return result_sheet["outcome"] == BallotOutcome.ADOPTED and tally.get_votes(FOR) == tally.ballots
 
 
+def describe_unanimity(result_sheet: dict) -> str:
+    return "à l’unanimité des votants" if "non_voters" in result_sheet else "à l’unanimité"
+
+
 def describe_vote_totals(result_sheet: dict) -> str:
     """Describe the weighted votes: « 102 voix pour, 51 contre » or « 156 voix pour, à l’unanimité »."""
     tally = get_weighted_totals(result_sheet)
     if is_unanimous(result_sheet):
-        return f"{tally.get_votes(FOR)} voix pour, à l’unanimité"
+        return f"{tally.get_votes(FOR)} voix pour, {describe_unanimity(result_sheet)}"
     return ", ".join(
         [
             f"{tally.get_votes(FOR)} voix pour",

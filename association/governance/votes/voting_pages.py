@@ -51,6 +51,12 @@ def get_latest_outcomes(meeting_ids: set[int], as_member_ids: set[int]) -> dict[
     return dict(rows.order_by("-closed_at").values_list("pk", "outcome")[:MAX_RESULTS_SHOWN])
 
 
+def get_running_ballots(meeting_ids: set[int]) -> dict[int, str]:
+    """Map the IDs of the ballots in progress in some meetings to their states."""
+    rows = Ballot.objects.running().filter(resolution__item__meeting__in=meeting_ids)
+    return dict(rows.values_list("pk", "state"))
+
+
 def has_count_to_confirm(meeting_ids: set[int]) -> bool:
     return Ballot.objects.awaiting_teller().filter(resolution__item__meeting__in=meeting_ids).exists()
 
@@ -285,9 +291,22 @@ class VotingPage(TemplateView):
         )
 
     @cached_property
+    def exclusion_notice(self) -> str:
+        """Say why the user has nothing to cast in the ballot in progress, or return ""."""
+        meetings = {caster.meeting_id for caster in self.casters}
+        if self.votes or not meetings:
+            return ""
+        running = cached_until_write(f"running {meetings}", partial(get_running_ballots, meetings))
+        if running and voting.is_voted_by_proxy(self.casters):
+            return "Votre mandataire vote encore pour le scrutin en cours, ouvert avant votre arrivée."
+        if Ballot.State.OPEN in running.values():
+            return "Un vote est en cours, mais vous ne faisiez pas partie de ses votants à son ouverture."
+        return ""
+
+    @cached_property
     def state(self) -> str:
         """Return a hash of what the page shows, which polling uses to detect a change."""
-        shown = repr((bool(self.casters), self.votes, self.decided, self.counts_hash))
+        shown = repr((bool(self.casters), self.votes, self.decided, self.counts_hash, self.exclusion_notice))
         return salted_hmac("governance.voting_page", shown, algorithm="sha256").hexdigest()[:12]
 
     def own_receipts(self, ballot: Ballot) -> list[str]:
@@ -311,6 +330,7 @@ class VotingPage(TemplateView):
             "results": [self.result(entry) for entry in decided.order_by("-closed_at")],
             "state": self.state,
             "sits": bool(self.casters),
+            "exclusion_notice": self.exclusion_notice,
             # This nonce identifies a form that is submitted again after its response was lost.
             "sending": uuid4().hex,
         }

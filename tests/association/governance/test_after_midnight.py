@@ -52,7 +52,7 @@ def test_check_in_reading_and_departure_still_work_after_midnight(clock, meeting
     assert "Votre présence est enregistrée" in get_page_text(client.get(link))
     assert "Votre présence est enregistrée" in get_page_text(client.get(f"/espace/instances/{member.pk}/"))
     assert "Séance d’essai" in get_page_text(client.get("/espace/instances/")).partition("Séances passées")[0]
-    assert "Libéraux 1 : arrivée enregistrée" in post_check_in(secretary_client, meeting, "liberaux 1")
+    assert "Libéraux 1 : arrivée enregistrée" in post_check_in(secretary_client, meeting, "alix liberaux 1")
     assert "jamais levée" not in get_page_text(secretary_client.get(console_url(meeting, "close_meeting")))
     end_meeting(reload_meeting(meeting))
     clock.move_to(paris(13, 9))

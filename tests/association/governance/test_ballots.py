@@ -140,7 +140,8 @@ def test_secret_vote_hides_figures_that_would_reveal_a_voter(meeting):
     ballots.close_phone_voting(ballot=ballot)
     ballot = counting.close_without_manual_count(ballot=ballot)
     assert describe_ballot_result(ballot) == (
-        "Adoptée ; les voix ne sont pas publiées, car leur total révélerait le vote d’un membre"
+        "Adoptée ; les voix ne sont pas publiées, car leur total révélerait le vote d’un membre. "
+        "4 membres n’ont pas pris part au vote"
     )
     assert ballot.result_sheet["urns"] == []
     assert "le résultat ne peut pas être recalculé" in recount(ballot.result_sheet)[1][0]

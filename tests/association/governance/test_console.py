@@ -36,11 +36,15 @@ def meeting():
     return move_start_to_now(create_assembly())
 
 
-def test_search_with_single_match_checks_in_member_once(secretary_client, meeting):
-    assert "Hôpitaux 1 : arrivée enregistrée, Alix de Hôpitaux 1 siège." in post_check_in(
+def test_name_of_a_person_checks_them_in_once_and_that_of_a_member_asks_who_came(secretary_client, meeting):
+    assert "Qui est là ? Alix de Hôpitaux 1, titulaire" in post_check_in(
         secretary_client, meeting, "hopitaux 1"
     )
-    assert "Libéraux 2 : arrivée enregistrée" in post_check_in(secretary_client, meeting, "LIBÉRAUX 2")
+    assert not Presence.objects.exists()
+    assert "Hôpitaux 1 : arrivée enregistrée, Alix de Hôpitaux 1 siège." in post_check_in(
+        secretary_client, meeting, "alix hopitaux 1"
+    )
+    assert "Libéraux 2 : arrivée enregistrée" in post_check_in(secretary_client, meeting, "ALIX LIBÉRAUX 2")
     # The other secretary has just checked this member in.
     assert "Hôpitaux 1 est déjà dans la salle" in post_check_in(secretary_client, meeting, "hopitaux 1")
     assert Presence.objects.count() == 2
@@ -59,11 +63,11 @@ def test_check_in_asks_whether_holder_or_deputy_attends_when_unknown(secretary_c
     deputy = create_deputy(member.organisation, "Renaud")
     response_text = post_check_in(secretary_client, meeting, "hopitaux 1")
     assert "Claude Renaud, suppléant" in response_text and not Presence.objects.exists()
-    # Searching by the person's name settles who attends, as does the answer to the convocation.
+    # Searching by the person's name settles who attends. The answer to the convocation only proposes.
     assert "Claude Renaud siège" in post_check_in(secretary_client, meeting, "renaud")
     secretary_client.post(console_url(meeting, "presence"), {"annule": member.pk})
     Answer.objects.create(participant=member, kind="deputy", deputy=deputy, via="link")
-    assert "Claude Renaud siège" in post_check_in(secretary_client, meeting, "hopitaux 1")
+    assert "Qui est là ? Claude Renaud, suppléant" in post_check_in(secretary_client, meeting, "hopitaux 1")
 
 
 def test_ineligible_attendee_is_refused(secretary_client, meeting):
@@ -118,7 +122,7 @@ def test_undoing_arrival_restores_proxy(secretary_client, meeting):
     holder = get_participant(meeting, "Hôpitaux 1")
     proxies.give_proxy(giver=giver, holder=holder, via="link")
     assert "Son pouvoir donné aux Hôpitaux 1 ne compte plus" in post_check_in(
-        secretary_client, meeting, "hopitaux 2"
+        secretary_client, meeting, "alix hopitaux 2"
     )
     page = secretary_client.post(console_url(meeting, "presence"), {"annule": giver.pk}, headers=HTMX)
     assert "arrivée annulée" in get_page_text(page)
@@ -135,8 +139,8 @@ def test_undoing_arrival_restores_proxy(secretary_client, meeting):
 def test_console_explains_quorum_reached_then_lost(secretary_client, meeting):
     page = get_page_text(secretary_client.get(console_url(meeting)))
     assert "Quorum non atteint" in page and "Il en manque 2" in page
-    post_check_in(secretary_client, meeting, "hopitaux 1")
-    response_text = post_check_in(secretary_client, meeting, "liberaux 1")
+    post_check_in(secretary_client, meeting, "alix hopitaux 1")
+    response_text = post_check_in(secretary_client, meeting, "alix liberaux 1")
     assert (
         "Quorum atteint" in response_text
         and "8 membres ayant voix délibérative, 2 sont présents" in response_text
@@ -163,7 +167,7 @@ def test_departure_of_proxy_holder_loses_quorum_and_meeting_ends_without_it(secr
     holder = get_participant(meeting, "Hôpitaux 1")
     answers.record_answer(participant=holder, kind="present", via="link")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
-    page = post_check_in(secretary_client, meeting, "hopitaux 1")
+    page = post_check_in(secretary_client, meeting, "alix hopitaux 1")
     assert "Quorum atteint" in page and "1 est représenté" in page
     start_meeting(meeting)
     page = get_page_text(
@@ -193,7 +197,7 @@ def test_paper_proxy_is_recorded_with_reason_it_does_not_count(secretary_client,
     secretary_client.post(form_url, {"porteur": holder.pk})
     list_url = f"{console_url(meeting)}?liste=pouvoirs"
     assert "Non compté : mandataire absent" in get_page_text(secretary_client.get(list_url))
-    post_check_in(secretary_client, meeting, "hopitaux 1")
+    post_check_in(secretary_client, meeting, "alix hopitaux 1")
     assert "1 compté, 0 non compté" in get_page_text(secretary_client.get(list_url))
 
 
@@ -231,7 +235,7 @@ def test_meeting_closes_only_after_patient_associations_item(secretary_client, m
     data = {"lever": "1", f"parole-{meeting.items.get(kind='patients').pk}": "Personne."}
     page = secretary_client.post(console_url(meeting, "close_meeting"), data, follow=True)
     assert "La séance est levée" in get_page_text(page) and reload_meeting(meeting).state == "closed"
-    assert "Cette séance est levée" in post_check_in(secretary_client, meeting, "hopitaux 3")
+    assert "Cette séance est levée" in post_check_in(secretary_client, meeting, "alix hopitaux 3")
     assert Presence.objects.count() == 2
 
 
@@ -242,7 +246,7 @@ def test_a_meeting_held_on_paper_is_recorded_afterwards(secretary_client, meetin
     assert "La date de cette séance est passée. Si elle s’est tenue, ouvrez-la" in page
     assert "Ouvrir la séance" in page and "En attendant" not in page
     secretary_client.post(console_url(meeting, "action"), {"ouvrir": "1"})
-    assert "Hôpitaux 1 : arrivée enregistrée" in post_check_in(secretary_client, meeting, "hopitaux 1")
+    assert "Hôpitaux 1 : arrivée enregistrée" in post_check_in(secretary_client, meeting, "alix hopitaux 1")
 
 
 def test_opening_before_convocation_time_shows_warning(secretary_client, meeting):

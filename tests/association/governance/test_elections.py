@@ -123,6 +123,7 @@ def test_first_round_needs_absolute_majority_and_second_a_plurality(resolution):
         "Personne n’est élu au conseil d’administration, pour le collège « Hôpitaux ». Ont obtenu : "
         "Alix de Hôpitaux 1 (Hôpitaux 1), 2 voix ; Alix de Hôpitaux 2 (Hôpitaux 2), 1 voix ; "
         "Alix de Hôpitaux 3 (Hôpitaux 3), 1 voix. Sur 4 suffrages exprimés, la majorité absolue est de 3 voix"
+        ". 1 membre n’a pas pris part au vote"
     )
     with pytest.raises(BusinessRuleError, match="rien à proclamer"):
         elections.proclaim(resolution=resolution)

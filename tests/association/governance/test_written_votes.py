@@ -36,6 +36,7 @@ from tests.association.governance.convocation_helpers import (
     get_emailed_link,
     get_voting_link,
 )
+from tests.association.governance.minutes_helpers import get_lines
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -100,6 +101,19 @@ def test_consultation_is_counted_after_its_last_day(consultation, choices, resul
     assert Message.objects.filter(kind="governance.consultation_result").count() == 4
 
 
+def test_result_of_a_consultation_counts_and_names_the_members_who_did_not_vote(consultation):
+    *voters, silent = consultation.participants.all()
+    for participant in voters:
+        vote(participant, FOR)
+    move_back(consultation, 10)
+    consultations.process_open_consultations()
+    email = Message.objects.filter(kind="governance.consultation_result").first()
+    assert "à l’unanimité des votants. 1 membre n’a pas pris part au vote." in " ".join(email.text.split())
+    minutes = " ".join(get_lines(governance_factories.reload_meeting(consultation)))
+    assert "(3 voix pour). 1 membre n’a pas pris part au vote." in minutes
+    assert f"N’a pas voté (1) : {silent.person.formal_name}" in minutes
+
+
 def test_consultation_cannot_be_cut_short_doubled_or_reworded(consultation):
     with pytest.raises(BusinessRuleError, match="pas encore voté"):
         consultations.close_consultation(meeting=consultation)
@@ -123,11 +137,18 @@ def test_staff_enter_a_vote_but_cannot_replace_the_members_own(consultation, sec
     assert participant.written_votes.get().choice == [AGAINST]
 
 
-def test_cancelled_consultation_takes_no_vote(consultation, secretary_client, client):
-    url = get_emailed_link("blanc@bureau.invalid")
+def test_consultation_takes_votes_by_the_voting_link_alone_until_it_is_cancelled(
+    consultation, secretary_client, client
+):
+    quotable = get_emailed_link("blanc@bureau.invalid")
+    assert "Recevoir mon lien de vote" in client.get(quotable).text
+    client.post(quotable, {"operation": "send_voting_link"})
+    url = get_voting_link("blanc@bureau.invalid")
     data = dict.fromkeys(client.get(url).context["written_vote"].fields, FOR) | {
         "operation": "vote_in_writing"
     }
+    assert "demandez votre lien de vote" in client.post(quotable, data).text
+    assert "Votre vote est enregistré" in client.post(url, data, follow=True).text
     secretary_client.post(meeting_action_url(consultation, "annuler"), {"reason": "Erreur de texte"})
     assert "est clos" in client.post(url, data).text
 

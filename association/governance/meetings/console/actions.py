@@ -25,7 +25,8 @@ from association.governance.meetings.services import (
     quorum,
 )
 from association.governance.meetings.services.meeting_state import is_action_allowed
-from association.governance.models import AgendaItem, Answer, Delegate, Meeting, Participant
+from association.governance.models import AgendaItem, Delegate, Meeting, Participant
+from association.governance.votes.services.voting import is_voted_by_proxy
 from association.people.models import Person
 from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.errors import BusinessRuleError
@@ -146,9 +147,9 @@ class RecordPresenceView(ConsoleActionView):
         return line
 
     def check_in_by_search(self, query: str) -> str:
-        """Check in from a badge, or from a search that identifies one member and who attends for it.
+        """Check in from a badge, or from a search that names who attends.
 
-        Any other search shows its results.
+        Any other search shows its results: an organisation's name does not say who came.
         """
         if not query.strip():
             raise BusinessRuleError("Saisissez un nom ou scannez un badge.")
@@ -162,10 +163,6 @@ class RecordPresenceView(ConsoleActionView):
             (line, named_person) = matches[0]
             if line.presence or named_person:
                 return self.arrive(line, named_person)
-            # The representative said that they would not come, so this is probably somebody else.
-            is_doubtful = line.can_send_delegate and line.participant.answer == Answer.Kind.ABSENT
-            if line.is_attendee_known and not is_doubtful:
-                return self.arrive(line, line.expected_attendee)
         elif single := get_line_of_single_attendee(matches):
             return self.arrive(*single)
         return self.choose()
@@ -192,7 +189,9 @@ class RecordPresenceView(ConsoleActionView):
         if is_remote:
             message += ", à distance"
         message += f", {person} siège." if person and str(person) != line.title else "."
-        if line.proxy:
+        if is_voted_by_proxy(members):
+            message += " Son mandataire vote encore pour le scrutin en cours : son pouvoir prend fin ensuite."
+        elif line.proxy:
             holder = f" {elide('à', line.proxy.holder.title)}" if line.proxy.holder else ""
             message += f" Son pouvoir donné{holder} ne compte plus."
         return message

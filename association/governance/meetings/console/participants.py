@@ -255,7 +255,7 @@ def get_line_of_single_attendee(
     matches: list[tuple[ParticipantLine, Person | Delegate | None]],
 ) -> tuple[ParticipantLine, Person | Delegate] | None:
     """Return a member that expects the attendee, if a search names the same one for several members."""
-    attendees = {attendee or _get_known_attendee(line) for line, attendee in matches}
+    attendees = {attendee for _, attendee in matches}
     if len(attendees) != 1:
         return None
     attendee = attendees.pop()
@@ -267,11 +267,6 @@ def get_line_of_single_attendee(
     expecting = [line for line, _ in matches if line.expected_attendee == attendee and not line.proxy]
     expecting.sort(key=lambda line: line.presence is not None)
     return (expecting[0], attendee) if expecting else None
-
-
-def _get_known_attendee(line: ParticipantLine) -> Person | Delegate | None:
-    is_announced_absent = line.participant.answer == Answer.Kind.ABSENT
-    return line.expected_attendee if line.is_attendee_known and not is_announced_absent else None
 
 
 def _matches_prefixes(words: list[str], text: str) -> bool:

@@ -181,8 +181,7 @@ class ConvocationLink(RepresentativeLink):
 
     @property
     def can_vote(self) -> bool:
-        """Whether this is a voting link, or the link of a consultation, which is sent only to vote."""
-        return self.data == CAN_VOTE or self.target.meeting.is_consultation
+        return self.data == CAN_VOTE
 
 
 class MinutesLink(RepresentativeLink):

@@ -1,7 +1,8 @@
 """The links that vote, and the e-mail that carries one and nothing else.
 
-People reply to a convocation, and the reply quotes its link to whoever reads the network's mailbox. That link
-therefore does not vote. A voting link opens the same pages, is revoked with it, and is sent when needed.
+People reply to a convocation or a written consultation, and the reply quotes its link to whoever reads the
+network's mailbox. That link therefore does not vote. A voting link opens the same pages, is revoked with it,
+and is sent when needed.
 """
 
 from __future__ import annotations

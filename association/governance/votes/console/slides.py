@@ -17,7 +17,9 @@ from association.governance.votes.result_sheet import are_figures_withheld, get_
 from association.governance.votes.result_wording import (
     FIGURES_WITHHELD_MESSAGE,
     describe_count,
+    describe_non_voters,
     describe_paper_ballots,
+    describe_unanimity,
     describe_vote_totals,
     is_unanimous,
 )
@@ -153,7 +155,9 @@ def _build_result_slide(ballot: Ballot) -> Slide:
         needs_explanation = count != describe_vote_totals(sheet)
         panel = Panel(lines=lines, notes=[count] if needs_explanation else [])
         if is_unanimous(sheet):
-            verdict += " à l’unanimité"
+            verdict += f" {describe_unanimity(sheet)}"
+    if non_voters := describe_non_voters(sheet):
+        panel.notes.append(non_voters)
     is_adopted = ballot.outcome == BallotOutcome.ADOPTED
     return Slide("text", "Résultat", ballot.resolution.text, [panel], [ballot], verdict, is_adopted)
 
@@ -253,6 +257,8 @@ def _get_election_notes(election: ResolutionStatus, ballot: Ballot) -> list[str]
             notes.append(f"{name} : {tally.blank + tally.void}")
         if sheet["absolute"] and not get_contest_majorities(sheet):
             notes.append(f"Majorité absolue : {sheet['needed']} voix")
+    if non_voters := describe_non_voters(sheet):
+        notes.append(non_voters)
     if election.open_seats:
         notes.append(f"{format_count(election.open_seats, 'siège')} à pourvoir")
     return notes

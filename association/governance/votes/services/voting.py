@@ -178,3 +178,12 @@ def _check_presence(ballot: Ballot, electors: Sequence[WithAnnotations[Elector, 
             "Les statuts n’autorisent pas le vote à "
             f"distance{format_article_reference(rules.remote_article)}."
         )
+
+
+def is_voted_by_proxy(members: Collection[Participant]) -> bool:
+    """Return whether a proxy holder votes for one of these members in a ballot in progress.
+
+    The electors are fixed when a ballot opens, so this outlasts the member's arrival.
+    """
+    electors = Elector.objects.filter(participant__in=members, ballot__state__in=Ballot.State.running())
+    return electors.exclude(caster__in=members).exists()

@@ -1,6 +1,6 @@
 """What the console, the projector and a voter's phone show of an election, and what an export hides."""
 
-from tests.association.governance.console_helpers import console_url, get_page_text
+from tests.association.governance.console_helpers import console_url, get_page_text, post_check_in
 from tests.association.governance.convocation_helpers import create_account_for
 from tests.association.governance.votes import scenes
 from tests.association.people.accounts.helpers import reauthenticate, sign_in
@@ -38,3 +38,18 @@ def test_personal_data_export_omits_confidential_resolutions(meeting, members, c
     export = client.get("/espace/donnees/telecharger/").text
     assert "Signer le bail" in export
     assert "Licencier" not in export
+
+
+def test_member_who_arrives_during_a_vote_is_told_who_casts_theirs(meeting, members, secretary_client):
+    holder, giver, *_, latecomer = members
+    scenes.give_proxy(giver, holder)
+    ballot = scenes.create_ballot(scenes.create_text(meeting), {}, electors=members[:-1], state="open")
+    ballot.electors.filter(participant=giver).update(caster=holder)
+    console = post_check_in(secretary_client, meeting, "alix blanc")
+    assert "Son mandataire vote encore pour le scrutin en cours" in console
+    assert "ne compte plus" not in console
+    for member, notice in ((giver, "Votre mandataire vote encore"), (latecomer, "Un vote est en cours")):
+        secretary_client.force_login(create_account_for(member.person))
+        assert notice in get_page_text(secretary_client.get("/espace/instances/voter/"))
+    scenes.update(ballot, state="void")
+    assert "Aucun vote n’est ouvert" in get_page_text(secretary_client.get("/espace/instances/voter/"))

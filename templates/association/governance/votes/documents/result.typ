@@ -14,6 +14,7 @@
 #if data.redone != "" [*Ce vote a été refait et n’est plus valable~: #data.redone.*]
 
 #if data.votes != "" [#data.votes.]
+#if data.non_voters != "" [#data.non_voters. #data.non_voter_names]
 #if data.kind == "election" [
   #table(
     columns: (1fr, auto, auto),

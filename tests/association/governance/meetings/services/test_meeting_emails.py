@@ -172,14 +172,14 @@ def test_a_member_without_an_address_is_not_notified(albi, brive):
     assert effects.emails == emails(new_link="Albi")
 
 
-def test_a_convocation_link_votes_only_in_a_consultation_and_lasts_until_the_last_day(assembly, albi, brive):
+def test_a_convocation_link_never_votes_and_lasts_until_the_last_day(assembly, albi, brive):
     token = ConvocationLink(albi, albi.person).token
     assert not ConvocationLink.load(token).can_vote
     assert ConvocationLink.load(VotingLink(albi, albi.person).token).can_vote
     assert ConvocationLink.load(ConvocationLink(albi, brive.person).token) is None
 
     update(assembly, is_consultation=True)
-    assert ConvocationLink.load(token).can_vote
+    assert not ConvocationLink.load(token).can_vote
 
     update(assembly, **get_times(-1))
     assert ConvocationLink.load(token) is None
