@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -22,9 +23,16 @@ if TYPE_CHECKING:
 
 @transaction.atomic
 def transfer_balance(
-    *, invoice: Invoice, customer: Customer, subject: str, reason: str, user: User | None = None
+    *,
+    invoice: Invoice,
+    customer: Customer,
+    subject: str,
+    reason: str,
+    due_on: date | None = None,
+    sends_credit_note: bool = True,
+    user: User | None = None,
 ) -> Invoice:
-    """Cancel what is left to pay on an invoice, and return the new invoice that asks it of another customer.
+    """Cancel what is left to pay on an invoice, and return the new invoice that asks it of a customer.
 
     The payments stay on the first invoice. It points at the new one, and so do those that it had taken over.
 
@@ -36,7 +44,9 @@ def transfer_balance(
     """
     [invoice] = lock_invoices([invoice])
     check_unpaid(invoice)
-    issue_credit_note(invoice=invoice, amount=invoice.outstanding, reason=reason, user=user)
+    issue_credit_note(
+        invoice=invoice, amount=invoice.outstanding, reason=reason, send=sends_credit_note, user=user
+    )
     description = f"Solde dû par « {invoice.customer_name} » ({invoice.name_for_customer})"
     successor = issue_invoice(
         customer=customer,
@@ -44,6 +54,7 @@ def transfer_balance(
         subject=subject,
         lines=[InvoiceLine(label=subject, description=description, total=invoice.outstanding)],
         vat_regime=invoice.vat_regime,
+        due_on=due_on,
         income_year=invoice.income_year,
         user=user,
     )

@@ -128,13 +128,14 @@ def test_entry_is_reversed_once_and_must_balance():
 
 def test_payment_of_dues_stays_hidden_from_training_staff_once_it_settles_nothing():
     call = make_invoice(source="dues")
+    other_call = make_invoice(source="dues")
     training = make_invoice()
     user = UserFactory()
     pay(call)
     issue_credit_note(invoice=call, reason="Exonération", send=False)
     visible = pay(training, amount=10)
     moved = pay(training, amount=10)
-    allocate_payment(payment=moved, invoices=[make_invoice(source="dues")])
+    allocate_payment(payment=moved, invoices=[other_call])
     assert list(Payment.objects.for_staff(user)) == [visible]
 
 

@@ -77,7 +77,7 @@ class DueInspectView(RecordInspectView):
         ]
         call_fields = [
             ("Document et paiements", lambda due: link_to_record(due.invoice) if due.invoice else None),
-            ("Appel d’avant la fusion", get_earlier_calls),
+            ("Appels précédents", get_earlier_calls),
             ("Appelée le", "called_on"),
             ("Échéance", "deadline"),
             ("Dernière relance", lambda due: due.invoice.reminded_on if due.invoice else None),

@@ -142,7 +142,7 @@ class ReissueCallView(DueTransitionView):
     def get_consequences(self) -> list[str]:
         return [
             "Un avoir annule l’appel actuel. Il n’est ni envoyé ni à déposer.",
-            f"Un nouvel appel de {euros(self.object.outstanding)} est établi, sous un autre numéro.",
+            f"Un nouvel appel demande {euros(self.object.outstanding)}, sous un autre numéro.",
             self.describe_delivery("le nouvel appel"),
         ]
 

@@ -21,6 +21,7 @@ from association.finance.services.invoices import (
     issue_invoice,
     lock_invoices,
 )
+from association.finance.services.transfers import transfer_balance
 from association.membership.dues.rules import DueState, Price, ProRata, prorate
 from association.membership.models import College, Due, DuesRate, Membership
 from cms.core import audit
@@ -270,22 +271,28 @@ def reissue_call(
     reason = (
         "Appel importé, et remplacé" if rejected.is_imported else "Appel rejeté sur Chorus Pro, et remplacé"
     )
-    if due.net_amount < due.amount - due.reduction:
-        due.reduction = due.amount - due.net_amount
-        due.reduction_reason = f"Réduction accordée sur {former}"
-    issue_credit_note(invoice=rejected, reason=reason, send=False, user=user)
     customer = replace(
-        Customer.from_organisation(due.membership.organisation),
-        order_number=order_number,
-        service_code=service_code,
+        Customer.from_organisation(due.debtor), order_number=order_number, service_code=service_code
     )
-    invoice = issue_call(
-        due,
-        customer=customer,
-        due_on=due_on,
-        notes=f"Annule et remplace {former}.",
-        user=user,
-    )
+    if due.transferred_to:
+        invoice = transfer_balance(
+            invoice=rejected,
+            customer=customer,
+            subject=rejected.subject,
+            reason=reason,
+            due_on=due_on,
+            sends_credit_note=False,
+            user=user,
+        )
+    else:
+        if due.net_amount < due.amount - due.reduction:
+            due.reduction = due.amount - due.net_amount
+            due.reduction_reason = f"Réduction accordée sur {former}"
+        issue_credit_note(invoice=rejected, reason=reason, send=False, user=user)
+        invoice = issue_call(
+            due, customer=customer, due_on=due_on, notes=f"Annule et remplace {former}.", user=user
+        )
+    due.invoice = invoice
     due.has_assumed_deadline = False
     due.save(update_fields=["invoice", "reduction", "reduction_reason", "has_assumed_deadline", "updated_at"])
     audit.record(
@@ -298,7 +305,7 @@ def check_can_reissue(due: Due) -> None:
     """Raise BusinessRuleError unless a call is owed, and is rejected on Chorus Pro or imported and unpaid."""
     call = due.invoice
     is_replaceable = call is not None and (call.is_imported or (call.rejected_on and not call.deposited_on))
-    if not is_replaceable or due.transferred_to:
+    if not is_replaceable:
         raise BusinessRuleError(f"L’appel de « {due} » n’est pas rejeté sur Chorus Pro.")
     is_partly_paid_import = call is not None and call.is_imported and due.paid
     if is_partly_paid_import or not due.outstanding:

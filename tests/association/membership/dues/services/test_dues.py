@@ -248,7 +248,6 @@ def test_rejected_call_gives_what_had_settled_it_to_the_new_one(called):
         (Invoice(number="H1"), 0, 1, ""),
         (None, 0, 1, "pas rejeté"),
         (Invoice(number="F1"), 0, 1, "pas rejeté"),
-        (Invoice(number="H1", organisation=factories.OrganisationFactory.build(pk=999)), 0, 1, "pas rejeté"),
         (Invoice(number="H1"), 1, 1, "soldée"),
         (Invoice(number="H1"), 0, 0, "soldée"),
     ],
@@ -258,8 +257,6 @@ def test_only_an_unpaid_call_that_is_imported_or_rejected_is_issued_again(
 ):
     due = Due(membership=member, year=YEAR)
     due.invoice = copy(call)
-    if call and not call.organisation_id:
-        due.invoice.organisation_id = member.organisation_id
     due.paid_sum = paid
     due.outstanding_sum = outstanding
     with pytest.raises(BusinessRuleError, match=message) if message else nullcontext():

@@ -9,7 +9,7 @@ from association.finance.backoffice.closing import ClosingView
 from association.finance.customer_accounts import Account
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.services.payments import cancel_payment
-from association.membership.dues.services.dues import call_due, reduce_due
+from association.membership.dues.services.dues import call_due, reduce_due, reissue_call
 from association.membership.dues.services.leaving import (
     get_unpaid_dues,
     get_unprepared_dues,
@@ -144,6 +144,17 @@ def test_transferred_due_is_reduced_below_what_the_absorbed_member_paid(member, 
     reduce_due(due=called, amount=Decimal(60), reason="Geste")
     assert (reload_due(called).state, *get_sums(called)) == ("paid", 60, 60, 0)
     assert Account.of_dues().for_organisation(member.organisation).credit == 5
+
+
+def test_transferred_due_that_chorus_pro_rejects_is_issued_again_to_the_absorber(member, called):
+    pay(called.invoice, amount=65)
+    into = absorb(member).organisation
+    rejected = reload_due(called).invoice
+    Invoice.objects.filter(pk=rejected.pk).update(rejected_on=today(), rejection_reason="Engagement inconnu")
+    reissue_call(due=called, order_number="EJ-9", service_code="")
+    new = Invoice.objects.unpaid().exclude(pk=rejected.pk).get()
+    assert (new.due, new.organisation, new.order_number) == (called, into, "EJ-9")
+    assert get_sums(called) == (365, 65, Account.of_dues().owed) == (365, 65, 300)
 
 
 def test_transferred_due_is_not_income_of_a_later_year(member):
