@@ -28,6 +28,8 @@ ISSUED_FILE_COLUMNS = {
     "billing_billingdocument": "file",
     "charter_fundingcharter": "document",
     "finance_invoicefile": "file",
+    "governance_replacedminutes": "file",
+    "groups_groupmeeting": "minutes",
     "observatory_edition": "file",
     "registration_certificate": "file",
 }
