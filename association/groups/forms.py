@@ -80,7 +80,6 @@ class EditMeetingForm(MeetingForm):
         self.initial = self.get_initial_for(meeting)
         if meeting.state == GroupMeeting.State.DRAFT:
             del self.fields["notify"]
-            del self.fields["deletes_former"]
 
     def clean(self) -> dict[str, Any]:
         """Open an on-site draft to remote attendance when it gains a video link."""
@@ -312,6 +311,7 @@ class PublishMinutesForm(HeldMeetingForm):
         if not self.meeting.minutes_version:
             del self.fields["correction"]
             del self.fields["notify"]
+            del self.fields["deletes_former"]
 
     def clean_upload(self) -> UploadedFile | None:
         upload = self.cleaned_data["upload"]

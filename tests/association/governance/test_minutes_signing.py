@@ -83,7 +83,10 @@ def test_correction_is_a_new_version_and_the_signed_file_is_kept(
     signed = get_bytes(sign(meeting, "secretary").minutes)
     item = meeting.items.first()
     assert secretary_client.get(get_emailed_link(MEMBER)).getvalue() == signed
-    assert "Pour extrait certifié conforme." in parse_pdf(extract_pdf(Resolution.objects.get())).words
+    decision = Resolution.objects.get()
+    extract_url = reverse("resolution:extract", args=[decision.pk])
+    assert f'action="{extract_url}"' in secretary_client.get(extract_url, follow=True).text
+    assert "Pour extrait certifié conforme." in parse_pdf(secretary_client.post(extract_url).getvalue()).words
     with django_capture_on_commit_callbacks(execute=True):
         meeting = minutes.save_minutes_notes(
             meeting=meeting,

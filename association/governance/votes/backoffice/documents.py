@@ -1,22 +1,19 @@
 """Downloads for a decision: its extract and its result sheets."""
 
 import json
-from typing import Any
 
-from django.db.models import QuerySet
-from django.forms import Form
-from django.http import HttpRequest
-from django.shortcuts import get_object_or_404
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
 from django.views.generic import View
+from wagtail.admin import messages
 
 from association.governance.models import Ballot, Resolution
 from association.governance.votes.decision_documents import extract_pdf, render_result_sheet_pdf
 from association.governance.votes.services.extracts import has_certified_extracts, issue_extract
 from cms.backoffice.private_files import generated_file_response
-from cms.backoffice.transitions import TransitionView
 from cms.backoffice.uploaded_documents import document_response
 from cms.backoffice.views.base import PermissionCheckedMixin
-from cms.core.refusals import shows_refusal_on_form
+from cms.core.errors import BusinessRuleError
 
 
 class DecisionDownloadView(PermissionCheckedMixin, View):
@@ -24,29 +21,27 @@ class DecisionDownloadView(PermissionCheckedMixin, View):
     any_permission_required = ["view", "change"]
 
 
-class DecisionExtractView(TransitionView):
-    """The draft of an extract or, once the minutes are signed, the page that issues the certified one."""
+class DecisionExtractView(DecisionDownloadView):
+    """A GET gives the draft of an extract. Once the minutes are signed, a POST issues the certified one."""
 
-    model = Resolution
-    label = "Délivrer un extrait"
-    button_label = "Télécharger l’extrait (PDF)"
-    permission_required = "view"
-    consequences = [
-        "L’extrait est certifié conforme. La fiche de la décision le conserve tel que vous le remettez.",
-        "Si le procès-verbal a été corrigé ou approuvé depuis le dernier extrait, celui-ci le remplace.",
-    ]
+    def get(self, request: HttpRequest, pk: int) -> HttpResponseBase:
+        resolution = _get_decision_or_404(pk)
+        if has_certified_extracts(resolution.item.meeting):
+            return redirect("resolution:inspect", pk)
+        return generated_file_response(extract_pdf(resolution), f"projet-d-extrait-{pk}.pdf")
 
-    def get_base_object_queryset(self) -> QuerySet[Resolution]:
-        return Resolution.objects.decided().select_related("item__meeting__body", "item__meeting__rule_set")
+    def post(self, request: HttpRequest, pk: int) -> HttpResponseBase:
+        try:
+            document = issue_extract(resolution=_get_decision_or_404(pk))
+        except BusinessRuleError as error:
+            messages.warning(request, str(error))
+            return redirect("resolution:inspect", pk)
+        return document_response(document.file, f"extrait-{pk}")
 
-    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
-        if has_certified_extracts(self.object.item.meeting):
-            return super().get(request, *args, **kwargs)
-        return generated_file_response(extract_pdf(self.object), f"projet-d-extrait-{self.object.pk}.pdf")
 
-    @shows_refusal_on_form
-    def form_valid(self, form: Form) -> Any:
-        return document_response(issue_extract(resolution=self.object).file, f"extrait-{self.object.pk}")
+def _get_decision_or_404(pk: int) -> Resolution:
+    rows = Resolution.objects.decided().select_related("item__meeting__body", "item__meeting__rule_set")
+    return get_object_or_404(rows, pk=pk)
 
 
 class ResultSheetPdfView(DecisionDownloadView):

@@ -27,6 +27,7 @@ from association.governance.votes.result_wording import (
 )
 from association.governance.votes.rules.decisions import BallotOutcome
 from association.governance.votes.services.corrections import get_recount_error
+from association.governance.votes.services.extracts import has_certified_extracts
 from cms.backoffice.display import (
     AbsoluteDateColumn,
     StatusColumn,
@@ -35,7 +36,7 @@ from cms.backoffice.display import (
     link_to_record,
 )
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
-from cms.backoffice.issued_documents import build_issued_section
+from cms.backoffice.issued_documents import build_issued_section, download_button
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
@@ -97,6 +98,9 @@ def _describe_candidate_result(candidate: Candidate) -> str:
     return "Retrait" if candidate.withdrawn else ""
 
 
+DECIDED_STATES = (State.ADOPTED, State.REJECTED, State.PROCLAIMED)
+
+
 class ResolutionInspectView(RecordInspectView):
     def get_header_title(self):
         return "Élection" if self.object.is_election else "Résolution"
@@ -111,7 +115,7 @@ class ResolutionInspectView(RecordInspectView):
         is_prepared_election = self.object.is_election and self.object.state == State.PREPARED
         if is_prepared_election and PrepareElectionView.is_available(self.request.user, item.meeting):
             return [HeaderButton("Sièges et candidats", url=item.get_election_url(), icon_name="group")]
-        if self.object.state not in (State.ADOPTED, State.REJECTED, State.PROCLAIMED):
+        if self.object.state not in DECIDED_STATES or has_certified_extracts(item.meeting):
             return []
         url = reverse("resolution:extract", args=[self.object.pk])
         return [HeaderButton("Extrait en PDF", url=url, icon_name="download")]
@@ -140,7 +144,12 @@ class ResolutionInspectView(RecordInspectView):
     def get_sections(self):
         resolution = self.object
         ballots = list(resolution.ballots.order_by("pk"))
-        fields = [("Texte", self.whole_text), ("Sièges", self.seats), ("Votants", self.voters)]
+        fields = [
+            ("Texte", self.whole_text),
+            ("Sièges", self.seats),
+            ("Votants", self.voters),
+            ("Extrait certifié", self.certified_extract),
+        ]
         sections = [self.build_fields_section("Objet du vote", fields)]
         if resolution.is_election:
             sections.append(self.candidates(ballots))
@@ -159,6 +168,12 @@ class ResolutionInspectView(RecordInspectView):
     def whole_text(row: Resolution) -> str:
         """Return the full text if the page title truncates it, else ""."""
         return "" if row.text == str(row) else row.text
+
+    @staticmethod
+    def certified_extract(row: Resolution) -> str:
+        if row.state not in DECIDED_STATES or not has_certified_extracts(row.item.meeting):
+            return ""
+        return download_button("Télécharger l’extrait (PDF)", reverse("resolution:extract", args=[row.pk]))
 
     @staticmethod
     def seats(row):
@@ -277,7 +292,6 @@ class ResolutionViewSet(RecordViewSet):
         ("Échéance", "due_on"),
         ("Exécutée le", "done_on"),
     ]
-    extra_views = [("extrait/<int:pk>/", documents.DecisionExtractView, "extract")]
 
     def get_queryset(self, request):
         return super().get_queryset(request).prefetch_related("ballots", "candidates")
@@ -285,6 +299,7 @@ class ResolutionViewSet(RecordViewSet):
     def get_urlpatterns(self):
         return [
             *super().get_urlpatterns(),
+            path("extrait/<int:pk>/", documents.DecisionExtractView.as_view(), name="extract"),
             path("resultat/<int:pk>/feuille/", documents.ResultSheetPdfView.as_view(), name="result_sheet"),
             path("resultat/<int:pk>/donnees/", documents.ResultSheetJsonView.as_view(), name="data"),
         ]
