@@ -36,7 +36,7 @@ from training.catalogue.models.slots import SessionSlot
 from training.catalogue.models.trainers import Trainer
 from training.catalogue.models.venues import Venue
 from training.catalogue.public_courses import SignedProgramme
-from training.catalogue.querysets import CourseQuerySet
+from training.catalogue.querysets import CourseQuerySet, build_is_cancelled
 from training.catalogue.rules import SessionStatus, SessionStatusInputs, get_session_status, places_left
 from training.catalogue.timetable import (
     Sitting,
@@ -336,14 +336,14 @@ def get_offered_courses(
     Args:
         since: Include the sessions that end after this time. Defaults to `now`.
     """
-    online = courses.online(timezone.localdate(now)).annotate(signed_content=F("charters__content"))
+    online = courses.online(timezone.localdate(now)).annotate(
+        signed_content=F("charters__content"), is_cancelled=build_is_cancelled()
+    )
     offered = {
         course.pk: OfferedCourse(
             course, SignedProgramme.from_content(course.signed_content), is_cancelled=course.is_cancelled
         )
-        for course in online.with_cancelled_flag().select_related(
-            "provider", "sign_up_terms", "image__credit"
-        )
+        for course in online.select_related("provider", "sign_up_terms", "image__credit")
     }
     for session in get_listed_sessions(CourseSession.objects.filter(course__in=offered), now, since):
         offered[session.course].dates.append(session)

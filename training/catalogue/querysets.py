@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 from typing import Self
 
+from django.apps import apps
 from django.db import models
 from django.db.models import Count, Exists, OuterRef, Q, Subquery
 from django.db.models.fields.json import KeyTextTransform
@@ -13,6 +14,12 @@ from cms.core.querysets import BaseQuerySet
 from cms.site.pages.audiences import Audience
 from training.catalogue.public_courses import SignedProgramme, charter_in_force, charter_of_held_session
 from training.registration.rules.lifecycle import State
+
+
+def build_is_cancelled() -> Q:
+    """Return the condition that a course has sessions, and that all of them are cancelled."""
+    sessions = apps.get_model("catalogue", "CourseSession").objects.filter(course=OuterRef("pk"))
+    return Q(Exists(sessions), ~Exists(sessions.not_cancelled()))
 
 
 class CourseQuerySet(BaseQuerySet):
@@ -43,12 +50,6 @@ class CourseQuerySet(BaseQuerySet):
         sessions = model.objects.filter(course=OuterRef("pk"))
         to_come = sessions.not_cancelled().filter(Q(ends_at=None) | Q(ends_at__gt=timezone.now()))
         return self.filter(Exists(sessions), ~Exists(to_come))
-
-    def with_cancelled_flag(self) -> Self:
-        """Annotate `is_cancelled`: whether the course has sessions, and all of them are cancelled."""
-        model = self.model._meta.get_field("sessions").related_model
-        sessions = model.objects.filter(course=OuterRef("pk"))
-        return self.annotate(is_cancelled=Exists(sessions) & ~Exists(sessions.not_cancelled()))
 
     def with_signed_content(self) -> Self:
         """Annotate `signed_content`: what the public page shows, as last signed, or None without a page."""

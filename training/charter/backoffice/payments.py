@@ -16,6 +16,7 @@ from cms.backoffice.views.inspection import Notice, TableSection
 from cms.core.errors import get_refusal
 from cms.core.french import euros
 from training.catalogue.models import Course
+from training.catalogue.querysets import build_is_cancelled
 from training.charter.ledger import LineAccount, SignedLine, get_signed_lines
 from training.charter.models import FundingCharter, FundingLine
 from training.charter.services.invoicing import check_can_invoice_line, find_untied_invoices
@@ -38,7 +39,7 @@ def can_invoice(line: FundingLine, signed: SignedLine | None, user: User) -> boo
 
 
 def is_cancelled(course: Course) -> bool:
-    return Course.objects.with_cancelled_flag().get(pk=course.pk).is_cancelled
+    return Course.objects.filter(build_is_cancelled(), pk=course.pk).exists()
 
 
 def link_to_invoice(invoice: Invoice, user: User) -> str:
