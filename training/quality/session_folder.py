@@ -58,13 +58,11 @@ def _iter_files(session: CourseSession) -> Iterator[tuple[str, bytes]]:
             f"{certificate.content['person']}, {format_certificate_code(certificate.code)}"
         )
         yield f"Certificats/{name}.pdf", certificate_pdf(certificate)
-    for attachment in session.billing_documents.prefetch_related("lines", "issued_documents").order_by("pk"):
-        name = sanitize_file_name(
-            f"{attachment}, {attachment.status_display.lower()}, {attachment.payer_name}"
-        )
-        yield f"Conventions et factures/{name}.pdf", get_billing_pdf(attachment)
-        if attachment.signed:
-            yield read_stored_file(f"Conventions et factures/{name}, signée", attachment.signed)
+    for document in session.billing_documents.prefetch_related("lines", "issued_documents").order_by("pk"):
+        name = sanitize_file_name(f"{document}, {document.status_display.lower()}, {document.payer_name}")
+        yield f"Conventions et factures/{name}.pdf", get_billing_pdf(document)
+        if document.signed:
+            yield read_stored_file(f"Conventions et factures/{name}, signée", document.signed)
     for invoice in get_session_invoices(session).prefetch_related("issued_documents"):
         name = sanitize_file_name(f"{invoice}, {invoice.customer_name}")
         yield f"Conventions et factures/{name}.pdf", get_invoice_pdf(invoice)
@@ -73,8 +71,8 @@ def _iter_files(session: CourseSession) -> Iterator[tuple[str, bytes]]:
             f"Documents signés/{sanitize_file_name(attachment.get_kind_display())}", attachment.file
         )
     for trainer in _get_trainer_roles(session):
-        for attachment in trainer.documents.all():
-            yield read_stored_file(f"CV et diplômes/{sanitize_file_name(str(attachment))}", attachment.file)
+        for diploma in trainer.documents.all():
+            yield read_stored_file(f"CV et diplômes/{sanitize_file_name(str(diploma))}", diploma.file)
 
 
 def render_session_document(session: CourseSession, name: str) -> bytes:

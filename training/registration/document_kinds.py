@@ -1,14 +1,13 @@
-"""The PDF documents of a session's participants."""
+"""The certificates of participants."""
 
 from datetime import date
 
 from django.db.models import Q
 from django.utils import timezone
 
-from cms.documents.kinds import IssuedKind, declare_issued, declare_working_copy, has_permission
+from cms.documents.kinds import IssuedKind, declare_issued, has_permission
 from cms.documents.services import get_current_version, read_document
 from training.registration.certificate_files import render_certificate
-from training.registration.documents import attendance_pdf, badges_pdf
 from training.registration.models import Certificate
 
 NOBODY_SIGNS = Q(registration__session__course__provider__signatory="")
@@ -37,8 +36,6 @@ UNSIGNED_CERTIFICATE = declare_issued(
     ),
     get_issue_date=_get_issue_date,
 )
-declare_working_copy(attendance_pdf, "It is a form to sign. The signed sheet is uploaded and kept.")
-declare_working_copy(badges_pdf, "They are printed for one session, and prove nothing.")
 
 
 def get_certificate_kind(certificate: Certificate) -> IssuedKind:
