@@ -16,6 +16,7 @@ from django.tasks import TaskResultStatus
 from wagtail.models import Page
 
 from association.custom_fields.models import CustomField
+from association.governance.models import DeclarationFile, Mandate
 from association.merging.models import PossibleDuplicate
 from association.merging.services.merging import merge
 from association.organisations.models import Organisation
@@ -78,6 +79,8 @@ WANTED = {
     "key_hash": SECRET,
     "account.EmailConfirmation.key": SECRET,
     "audiences.SubscriptionPreference.address_hash": SECRET,
+    "documents.IssuedDocument.kind": "governance.convocation",
+    "governance.Body.kind": "board",
     "finance.Invoice.due_on": date(2035, 1, 1),
     "finance.Invoice.reason": "",
     "finance.Payment.cancelled_on": date(2035, 1, 1),
@@ -126,6 +129,9 @@ def create_canary_person():
     rows.add(AuditEntry.objects.latest("pk"))
     for policy in get_table_policies():
         rows.of(policy.model_class)
+    rows.of(DeclarationFile).issued_documents.create(
+        kind="governance.prefecture_file", version=1, issued_on=rows.of(Mandate).start_on
+    )
     return SimpleNamespace(
         person=person,
         user=user,

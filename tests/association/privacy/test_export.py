@@ -58,7 +58,7 @@ def test_export_lists_every_table_with_purpose_and_content(fixture):
         "wagtailadmin.EditingSession", "wagtailcore.Page", "mfa.Authenticator", "people.Affiliation",
         "socialaccount.SocialToken", "imports.ImportEffect", "merging.Merge", "merging.PossibleDuplicate",
         "charter.FundingCharter", "security.SecurityEvent", "registration.SessionDocument",
-        "care.DirectoryContact",
+        "care.DirectoryContact", "governance.DeclarationFile",
         "observatory.Extract", "observatory.Edition", "observatory.Bulletin",
         "observatory.Sentinel", "observatory.Answer", "steering.Acknowledgement",
         "registration.FeedbackInvitation",
