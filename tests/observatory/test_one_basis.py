@@ -172,6 +172,7 @@ def test_board_given_to_another_centre_leaves_its_past_unless_staff_correct_it(c
     days = date(2026, 6, 30), date(2026, 12, 31), date(2027, 1, 1)
     assert [history.on(day).centre for day in days] == [a, b, c]
 
+    assert "Corriger le passé" in admin_client.get(board.get_backoffice_url()).text
     admin_client.post(
         reverse("tumorboard:corriger-le-passe", args=[board.pk]), {"mistakes": FormerValue.objects.get().pk}
     )

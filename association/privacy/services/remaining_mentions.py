@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from html import unescape
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 from urllib.parse import unquote
 
 from django.apps import apps
@@ -239,7 +239,7 @@ def load_remaining_mentions(results: dict[str, dict]) -> list[RemainingMention]:
     keep_reasons = _get_keep_reasons()
     lines = []
     for model, names, entry in _iter_listed_tables(results):
-        fields = [str(model._meta.get_field(name).verbose_name) for name in names]
+        fields = [str(cast(Field, model._meta.get_field(name)).verbose_name) for name in names]
         keys = entry["keys"] if _can_report_primary_keys(model) else []
         rows = list(model._base_manager.filter(pk__in=keys).order_by("pk"))
         reason = keep_reasons.get(model, "")
