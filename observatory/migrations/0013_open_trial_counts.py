@@ -13,6 +13,11 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
+        migrations.AddField(
+            model_name='edition',
+            name='published_sha256',
+            field=models.CharField(blank=True, max_length=64, verbose_name='empreinte d’origine'),
+        ),
         migrations.CreateModel(
             name='OpenTrialCount',
             fields=[

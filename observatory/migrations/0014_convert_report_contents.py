@@ -54,7 +54,8 @@ def convert_editions(apps, schema_editor):
         edition = editions.get(pk=pk)
         content = convert_content(edition.content)
         if content != edition.content:
-            editions.filter(pk=pk).update(content=content, sha256=get_new_checksum(apps, edition, content))
+            checksum = get_new_checksum(apps, edition, content)
+            editions.filter(pk=pk).update(content=content, sha256=checksum, published_sha256=edition.sha256)
 
 
 def drop_proposed_outlook(apps, schema_editor):

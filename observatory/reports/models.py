@@ -216,6 +216,8 @@ class Edition(models.Model):
     content = models.JSONField("contenu")
     issued_documents = GenericRelation("documents.IssuedDocument")
     sha256 = models.CharField("empreinte (SHA-256)", max_length=64)
+    #: The checksum that readers were given, if a migration has since changed the format of `content`.
+    published_sha256 = models.CharField("empreinte d’origine", max_length=64, blank=True)
     frozen_on = models.DateField("validée le", default=today)
     frozen_by = account_field("validée par")
     resolution = models.ForeignKey(

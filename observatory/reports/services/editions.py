@@ -38,6 +38,7 @@ def get_content_digest(content: dict) -> str:
 def _save_with_pdf(edition: Edition, *, on: date, reason: str = "") -> None:
     pdf = EDITION.render(edition)
     edition.sha256 = compute_edition_checksum(edition.content, pdf)
+    edition.published_sha256 = ""
     edition.save()
     add_version(kind=EDITION, record=edition, content=pdf, issued_on=on, reason=reason)
 

@@ -39,7 +39,7 @@ def test_old_edition_gains_todays_keys_and_keeps_its_pdf_and_its_verdict():
     del old["other_figures"], old["legend"], old["chapters"][0]["figures"][0]["base"]
     old["chapters"][0]["tables"] = [{"curves": [{"like_for_like": "+2 %"}, {}]}]
     current = store_edition(1, content)
-    store_edition(2, old)
+    published = store_edition(2, old).sha256
     store_edition(3, old, checksum="altered")
 
     migration.convert_editions(apps, None)
@@ -47,6 +47,7 @@ def test_old_edition_gains_todays_keys_and_keeps_its_pdf_and_its_verdict():
     unchanged, converted, altered = Edition.objects.order_by("number")
     assert (unchanged.content, unchanged.sha256) == (content, current.sha256)
     assert [bool(get_integrity_error(edition)) for edition in (converted, altered)] == [False, True]
+    assert (unchanged.published_sha256, converted.published_sha256) == ("", published)
     with converted.file.open("rb") as file:
         assert file.read() == PDF
     [chapter] = converted.content["chapters"]
