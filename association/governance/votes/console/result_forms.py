@@ -110,9 +110,12 @@ class ProclaimElectionView(ConsoleFormView[AgendaItem]):
         return form
 
     @cached_property
+    def assigners(self) -> list[SeatAssigner]:
+        return [SeatAssigner(election.resolution) for election in self.votes.elections_to_proclaim]
+
+    @cached_property
     def short_seats(self) -> list[ShortSeat]:
-        ready = self.votes.elections_to_proclaim
-        return [row for election in ready for row in SeatAssigner(election.resolution).get_short_seats()]
+        return [row for assigner in self.assigners for row in assigner.get_short_seats()]
 
     @cached_property
     def seat_choices(self) -> forms.Form:
@@ -130,8 +133,8 @@ class ProclaimElectionView(ConsoleFormView[AgendaItem]):
 
     def get_context_data(self, **kwargs):
         groups = [
-            (election.resolution, elections.preview_proclamation(election.resolution))
-            for election in self.votes.elections_to_proclaim
+            (assigner.election, elections.preview_proclamation(assigner.election, assigner))
+            for assigner in self.assigners
         ]
         places = [place for _, group in groups for place in group]
         winners = {place.candidate.person for place in places}

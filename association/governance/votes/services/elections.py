@@ -205,9 +205,11 @@ class AppointmentPreview:
     term_end: TermEnd
 
 
-def preview_proclamation(resolution: Resolution) -> list[AppointmentPreview]:
-    """Return what proclaim() would do today."""
-    assignments = SeatAssigner(resolution).assign()
+def preview_proclamation(
+    resolution: Resolution, assigner: SeatAssigner | None = None
+) -> list[AppointmentPreview]:
+    """Return what proclaim() would do today. Pass the election's `assigner`, if any, to save its queries."""
+    assignments = (assigner or SeatAssigner(resolution)).assign()
     seat_ids = {seat.pk for seat in resolution.seats.all()}
     people = [assignment.candidate.person_id for assignment in assignments]
     day = resolution.item.meeting.day

@@ -162,7 +162,11 @@ def test_screens_announce_the_short_term_before_the_vote(meeting, members, elect
     assert ANNOUNCEMENT in get_page_text(secretary_client.get("/espace/instances/voter/"))
 
 
-def test_proclamation_proposes_the_last_elected_and_takes_another(meeting, election, secretary_client):
+def test_proclamation_proposes_the_last_elected_and_takes_another(
+    meeting, members, election, secretary_client
+):
+    for member in members[3:]:  # With several elections, the request guard counts repeated queries.
+        stand(scenes.create_election(meeting, scenes.create_seats(1)), member, elected=True)
     count(election, Castan=6, Adam=5, Blanc=4, Dumas=1)
     url = f"{console_url(meeting, 'proclaim')}?point={election.item_id}"
     page = secretary_client.get(url)
@@ -171,4 +175,5 @@ def test_proclamation_proposes_the_last_elected_and_takes_another(meeting, elect
     field = f"siege-{election.seats.first().pk}"
     assert "viennent de changer" in secretary_client.post(url, {field: "0"}).text
     secretary_client.post(url, {field: get_candidate(election, "Adam").pk})
-    assert get_years() == {"Castan": FULL, "Adam": SHORT, "Blanc": FULL}
+    others = dict.fromkeys(("Blanc", "Castan", "Dumas", "Even", "Faure"), FULL)
+    assert get_years() == {"Adam": SHORT} | others
