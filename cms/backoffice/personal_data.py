@@ -341,5 +341,6 @@ declare_table(
     reason="Un document remis à un tiers fait preuve : il ne peut plus être modifié.",
     texts=("reason",),
     export_columns={"Document": str, "Motif": "reason"},
+    hidden=("key", "data_hash"),
 )
 connect_file_cleanup(IssuedDocument)
