@@ -305,7 +305,9 @@ class InvoiceViewSet(RecordViewSet):
         "number",
         Column("customer_name", label="Au nom de", sort_key="customer_name"),
         Column("subject", label="Objet", classname="bo-wide"),
-        AbsoluteDateColumn("deadline", label="Échéance", sort_key="deadline", classname="bo-wide"),
+        AbsoluteDateColumn(
+            "due_on", label="Échéance", accessor="deadline", sort_key="deadline", classname="bo-wide"
+        ),
         EuroColumn("total", label="Montant", accessor=lambda row: row.sign(row.total), sort_key="total"),
         EuroColumn(
             "outstanding",

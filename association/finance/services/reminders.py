@@ -22,7 +22,7 @@ from association.organisations.models import Organisation
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, get_refusal
-from cms.core.french import euros, format_count
+from cms.core.french import ZERO_EUROS, euros, format_count
 from cms.reminders import can_remind
 
 if TYPE_CHECKING:
@@ -110,7 +110,7 @@ def _index_by_payable_amount(invoices: Sequence[Invoice]) -> dict[Decimal, list[
         by_customer[invoice.customer_key].append(invoice)
     for debts in by_customer.values():
         if len(debts) > 1:
-            by_amount[sum(invoice.outstanding for invoice in debts)] += debts
+            by_amount[sum((invoice.outstanding for invoice in debts), ZERO_EUROS)] += debts
     return by_amount
 
 

@@ -17,6 +17,7 @@ from openpyxl import Workbook
 from association.finance.journal.closing import get_open_items
 from association.finance.links import InvoiceLink
 from association.finance.models import Invoice, Payment
+from association.finance.services.chorus_pro import record_deposit
 from association.finance.services.files import get_invoice_pdf
 from association.finance.services.invoices import issue_credit_note
 from association.finance.services.payments import cancel_payment
@@ -223,9 +224,10 @@ def test_member_never_reads_the_number_or_the_dates_given_to_an_imported_call(im
     resend_invoice(invoice=imported_call)
     send_reminders(invoices=[imported_call])
     late = make_invoice(organisation=clinic, on=today() - timedelta(days=90))
+    record_deposit(invoices=[late], deposited_on=late.issued_on)
     send_reminders(invoices=[imported_call, late], on=today() + timedelta(days=60))
     credit_note = issue_credit_note(invoice=imported_call, amount=Decimal(10), reason="Geste")
-    account = {"unpaid": [(imported_call, "/")], "others": [(imported_call, "/")]}
+    account = {"unpaid": [(imported_call, "/")], "others": [(imported_call, "/")], "credit": 0}
     texts = [
         *Message.objects.values_list("text", flat=True),
         get_html(client.get(InvoiceLink(imported_call).path)),

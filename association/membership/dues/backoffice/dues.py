@@ -289,7 +289,9 @@ class DueViewSet(RecordViewSet):
         EuroColumn("paid", label="Reçu", accessor=lambda due: due.paid or None, classname="bo-wide"),
         EuroColumn("outstanding", label="Reste dû", accessor=lambda due: due.outstanding or None),
         Column("debtor", label="Débiteur"),
-        AbsoluteDateColumn("deadline", label="Échéance", sort_key="deadline", classname="bo-wide"),
+        AbsoluteDateColumn(
+            "due_on", label="Échéance", accessor="deadline", sort_key="deadline", classname="bo-wide"
+        ),
         UndeliveredStatusColumn(
             "state_label",
             label="Statut",
