@@ -11,6 +11,7 @@ line is JSON:
     violations                       the kinds of violation
     ordinary_steps, …_skipped        the steps of the ordinary year that ended, and those that were refused
     ordinary_steps_always_skipped    the steps that were refused every time, and so tested nothing
+    comparisons                      for each figure and kind of document, the pairs of readings compared
     digests                          a fingerprint of the steps of each seed
 
 To replay a failure, run its seed alone, with the same commit, database, --months and --actions. The clock
@@ -155,6 +156,7 @@ def main() -> int:
         "ordinary_steps": done.total(),
         "ordinary_steps_skipped": skipped.total(),
         "ordinary_steps_always_skipped": always_skipped,
+        "comparisons": dict(sum((Counter(result["comparisons"]) for result in results), Counter())),
         "database": options.database,
         "months": options.months,
         "digests": [result["digest"] for result in results],

@@ -124,13 +124,15 @@ class Background:
 
 
 def _get_own_frames(error: BaseException) -> list[traceback.FrameSummary]:
-    """Return the project's frames in an error, but for those that wrap every request or query."""
+    """Return the project's frames in an error, but for those that wrap every request, query or reading."""
     frames = traceback.extract_tb(error.__traceback__)
     own = [
         frame
         for frame in frames
         if frame.filename.startswith(str(settings.BASE_DIR))
-        and not re.search("site-packages|middleware|database_writes|years_drill/probe", frame.filename)
+        and not re.search(
+            "site-packages|middleware|database_writes|drill/(probe|checks/screens)", frame.filename
+        )
     ]
     return own or frames
 

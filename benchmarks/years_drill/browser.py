@@ -1,5 +1,6 @@
 """A person at a browser: Django's test client, through every middleware, with cookies and CSRF checks."""
 
+import re
 from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
@@ -49,6 +50,12 @@ class Browser:
         if self.email and (self.last_seen_at is None or self.drill.now - self.last_seen_at > IDLE_TIME):
             self._sign_in()
         return self._follow(self._request(url))
+
+    def download(self, page: Page, label: str) -> Page:
+        """Return the file that a page offers under a label, be it that of a button or of a link."""
+        if any(form.find_button(label) for form in page.forms):
+            return self.submit(page, button=label, fill=False)
+        return self.get(page.link(label))
 
     def post(self, url: str, data: Mapping[str, Any] | None = None) -> Page:
         """Post values without opening a form, and return the final page, whether or not it has `errors`."""
@@ -157,6 +164,8 @@ class Browser:
         if data is not None:
             self.drill.posted_at.append(self.drill.now)
             self.drill.first_posts.setdefault(url, self.drill.now)
+            years = {int(year) for year in re.findall(r"(\d{4})-\d\d-\d\d", str(typed))}
+            self.drill.backdatings.update(range(min(years, default=9999), self.drill.today.year))
         with observe() as observation:
             response = self.client.get(url) if data is None else self.client.post(url, self._prepare(data))
             page = Page(url, response, observation)

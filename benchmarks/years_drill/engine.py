@@ -59,6 +59,8 @@ class Drill:
         listeners: Functions that are called with "before_backup" and "after_restore".
         explorers: Functions that try the actions of a page, given its URL. The random actions add theirs.
         performed: How many times each kind of action was accepted.
+        backdatings: How many forms were sent with a date of each past year, or an earlier one.
+        comparisons: How many pairs of readings were compared for each figure and each kind of document.
         done_steps: How many times each step of the ordinary year went to its end.
         skipped_steps: How many times the site refused each.
     """
@@ -83,6 +85,8 @@ class Drill:
         self.violations: Counter[str] = Counter()
         self.kinds = find_kinds()
         self.performed: Counter[str] = Counter()
+        self.backdatings: Counter[int] = Counter()
+        self.comparisons: Counter[str] = Counter()
         self.done_steps: Counter[str] = Counter()
         self.skipped_steps: Counter[str] = Counter()
         self.action_count = self.refused_event_count = 0
@@ -218,6 +222,7 @@ class Drill:
             "performed": sorted(self.performed),
             "done_steps": dict(self.done_steps),
             "skipped_steps": dict(self.skipped_steps),
+            "comparisons": dict(self.comparisons),
             "violations": dict(self.violations),
             "digest": sha256("\n".join(self.steps).encode()).hexdigest()[:12],
         }

@@ -25,6 +25,14 @@ class OptOut(NamedTuple):
     at: datetime
 
 
+class Copy(NamedTuple):
+    """A document that somebody downloaded: the staff's page of its record, and the SHA-256 of the file."""
+
+    kind: str
+    page: str
+    digest: str
+
+
 @dataclass
 class Memory:
     """The facts of one life that the site is not trusted to tell.
@@ -40,6 +48,9 @@ class Memory:
         attachments: The file that staff attached to a message, by its subject.
         followers: The ID of the page that a reader follows, and since when, by address.
         cited_documents: The ID of the only page that cites a document, by the ID of that document.
+        member_pages: The link to its page that a member's correspondent keeps, by organisation ID.
+        orders: The last names that the people on an order have had, by the link to its page.
+        sponsors: The slug of the course that a company funds, by the name of the company.
     """
 
     bank: list[BankOperation] = field(default_factory=list)
@@ -53,6 +64,10 @@ class Memory:
     attachments: dict[str, bytes] = field(default_factory=dict)
     followers: dict[str, tuple[int, datetime]] = field(default_factory=dict)
     cited_documents: dict[int, int] = field(default_factory=dict)
+    member_pages: dict[int, str] = field(default_factory=dict)
+    orders: dict[str, list[str]] = field(default_factory=dict)
+    sponsors: dict[str, str] = field(default_factory=dict)
+    copies: list[Copy] = field(default_factory=list)
 
 
 def get_memory(drill: Drill) -> Memory:

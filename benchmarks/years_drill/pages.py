@@ -10,6 +10,7 @@ import lxml.html
 from django.conf import settings
 from django.db.models import Model
 from django.forms import BoundField, HiddenInput
+from django.urls import reverse
 from lxml.html import HtmlElement
 
 from benchmarks.years_drill.probe import Observation
@@ -37,6 +38,15 @@ class Upload:
 
     name: str
     content: bytes = field(repr=False)
+
+
+def url(name: str, *arguments: Any, **query: Any) -> str:
+    """Return the path of a URL name. A record stands for its ID."""
+    return reverse(
+        name,
+        args=[getattr(argument, "pk", argument) for argument in arguments],
+        query={key: getattr(value, "pk", value) for key, value in query.items()},
+    )
 
 
 def get_text(element: HtmlElement) -> str:
@@ -238,6 +248,9 @@ class Page:
             if contains(text, label):
                 return url
         raise Refused(f"{self.url} has no link « {label} »")
+
+    def has_link(self, label: str) -> bool:
+        return any(text == label for text, _ in self.links)
 
     @cached_property
     def shown_errors(self) -> list[str]:

@@ -8,16 +8,20 @@ none should be, and one that is always skipped in several seeds needs mending.
 """
 
 from datetime import date, datetime, time, timedelta
+from functools import partial
 
 from django.utils import timezone
 
 from association.governance.models import Body
 from benchmarks.years_drill.calendar import (
+    customers,
     meetings,
     money,
     network,
     newsletters,
     observatory,
+    orders,
+    sponsors,
     stories,
     training,
 )
@@ -27,7 +31,7 @@ from benchmarks.years_drill.engine import Drill
 
 def plan(drill: Drill) -> None:
     """Schedule the founding of the network, then each of its years."""
-    plan_founding(drill, member_count=drill.random.randint(7, 10))
+    plan_founding(drill, member_count=drill.random.randint(7, 9))
     for year in range(drill.start.year, drill.end.year + 1):
         _plan_year(drill, year)
     stories.plan(drill)
@@ -43,6 +47,7 @@ def plan_founding(drill: Drill, *, member_count: int) -> None:
         network.create_colleges,
         network.adopt_founding_texts,
         *[network.admit_member] * member_count,
+        customers.admit_public_hospital,
         network.open_representative_account,
         meetings.create_bodies,
         training.set_up_provider,
@@ -53,23 +58,34 @@ def plan_founding(drill: Drill, *, member_count: int) -> None:
         plan_step(drill, drill.start, step)
 
 
-def _plan_year(drill: Drill, year: int) -> None:
-    def pick(month: int, first: int = 10, last: int = 26) -> date:
-        """Return a weekday of this month, between two of its days."""
-        days = [date(year, month, number) for number in range(first, last + 1)]
-        return drill.random.choice([day for day in days if day.weekday() < 5])
+def _pick_day(drill: Drill, year: int, month: int, first: int = 10, last: int = 26) -> date:
+    """Return a weekday of a month, between two of its days."""
+    days = [date(year, month, number) for number in range(first, last + 1)]
+    return drill.random.choice([day for day in days if day.weekday() < 5])
 
+
+def _plan_year(drill: Drill, year: int) -> None:
+    pick = partial(_pick_day, drill, year)
     if year > drill.start.year:
         plan_step(drill, pick(1, 3, 7), money.close_year, year - 1)
         plan_step(drill, pick(1, 3, 7), observatory.publish_report, year - 1)
-    plan_step(drill, pick(1), money.call_dues)
+        plan_step(drill, pick(1), observatory.add_organ)
+        plan_step(drill, pick(1), network.change_college)
+    call_day = pick(1)
+    plan_step(drill, call_day, money.call_dues)
+    plan_step(drill, call_day, customers.send_member_pages)
+    plan_step(drill, call_day, customers.deposit_call)
+    # No statement comes between it and the checks, which thus see the debt.
+    plan_step(drill, pick(4, 1, 7), customers.absorb_member)
+    plan_step(drill, pick(12, 10, 20), customers.pay_twice)
     for month in range(1, 13):
         evening = timezone.make_aware(datetime.combine(pick(month, 25, 28), time(17)))
         plan_step(drill, evening, money.import_statement)
     for month in (4, 7, 10):
         plan_step(drill, pick(month), money.remind_debtors)
     plan_step(drill, pick(drill.random.randint(2, 5)), money.deposit_bad_cheque)
-    plan_step(drill, pick(9), money.invoice_sponsor)
+    plan_step(drill, pick(5), money.hand_out_receipt)
+    plan_step(drill, pick(9), money.invoice_room)
 
     for month in drill.random.sample(range(2, 12), 2):
         plan_step(drill, pick(month), network.admit_member)
@@ -85,9 +101,12 @@ def _plan_year(drill: Drill, year: int) -> None:
     ):
         meetings.plan_board_meeting(drill, kind, pick(month))
     meetings.plan_assembly(drill, pick(6))
+    plan_step(drill, pick(2 if year == drill.start.year else 7), meetings.declare_officers)
 
     for month, price in ((3, 0), (5, 120), (11, drill.random.choice([0, 90]))):
         training.plan_course(drill, pick(month), price=price, seats=drill.random.randint(3, 5))
+    plan_step(drill, pick(2), orders.sell_seats_to_employer)
+    plan_step(drill, pick(3), sponsors.rent_stands)
     plan_step(drill, pick(12), network.erase_former_trainee)
 
     for month in (2, 5, 9, 12):

@@ -17,12 +17,12 @@ from benchmarks.years_drill.calendar.steps import (
     plan_step,
     press,
     take_step,
-    url,
 )
+from benchmarks.years_drill.checks.documents import note_new_documents
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import get_memory, make_secret
-from benchmarks.years_drill.pages import Refused
+from benchmarks.years_drill.pages import Refused, url
 from cms.backoffice.roles import Role
 
 HOUR = 18
@@ -46,6 +46,11 @@ def create_bodies(drill: Drill) -> None:
         for seat, person in zip(seats, get_representatives(), strict=False):
             mandates[f"{seat.pk}-person"] = person
         secretary.submit(url("body:mandats", body), mandates)
+
+
+def declare_officers(drill: Drill) -> None:
+    """Record that the préfecture was told of the last changes of officers."""
+    _get_secretary(drill).submit(url("prefecturedeclaration:add"), button="Enregistrer la déclaration")
 
 
 # What every meeting goes through.
@@ -134,6 +139,7 @@ def convene_assembly(drill: Drill, day: date) -> None:
     since = drill.now
     _get_secretary(drill).submit(url("meeting:convoquer", meeting))
     links = match_convocations(drill, meeting, since)
+    plan_step(drill, day - timedelta(days=10), withdraw_candidate, meeting)
     plan_step(drill, day - timedelta(days=5), answer_convocations, links)
     plan_step(drill, at(day, HOUR), hold_assembly, meeting, links)
 
@@ -146,13 +152,13 @@ def fill_blanks(drill: Drill, meeting: Meeting) -> None:
 
 
 def prepare_election(drill: Drill, meeting: Meeting) -> None:
-    """Put the presidency up for election, between two people who hold no office."""
+    """Put the presidency up for election, between three people who hold no office."""
     secretary = _get_secretary(drill)
     seat = choose(drill, Seat.objects.active().filter(office="president").order_by("pk")[:1], "presidency")
     for item in meeting.items.filter(kind="election"):
         press(secretary, url("meeting:ordre-du-jour", meeting), {"operation": "remove", "item": item})
     people = get_representatives().exclude(to_confirm="identity")
-    for person in people.exclude(mandates__seat__office__in=Seat.Office.values)[:2]:
+    for person in people.exclude(mandates__seat__office__in=Seat.Office.values)[:3]:
         page = secretary.get(url("meeting:election", meeting, instance=seat.body))
         controls = page.form(field="voters").controls
         values = {name: None for name in controls if name.endswith("-seats") or "-stands_" in name}
@@ -160,6 +166,16 @@ def prepare_election(drill: Drill, meeting: Meeting) -> None:
             values = {}
         values |= {f"seat{seat.pk}-seats": seat, f"seat{seat.pk}-person": person}
         secretary.submit(page, values)
+
+
+def withdraw_candidate(drill: Drill, meeting: Meeting) -> None:
+    """Untick the last candidate for the presidency, whom the convocation has named."""
+    note_new_documents(drill)
+    secretary = _get_secretary(drill)
+    seat = choose(drill, Seat.objects.active().filter(office="president").order_by("pk")[:1], "presidency")
+    form = secretary.get(url("meeting:election", meeting, instance=seat.body)).form(field="voters")
+    standing = [name for name, box in form.controls.items() if "-stands_" in name and box.values]
+    secretary.submit(form, {choose(drill, standing[-1:], "candidate"): False})
 
 
 def match_convocations(drill: Drill, meeting: Meeting, since: datetime) -> dict[Participant, str]:

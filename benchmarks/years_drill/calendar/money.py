@@ -5,12 +5,13 @@ from decimal import Decimal
 
 from django.db.models import QuerySet
 
-from association.finance.models import Invoice
+from association.finance.models import Invoice, Payment
 from association.membership.models import College
-from benchmarks.years_drill.calendar.steps import at, choose, plan_step, take_step, url
+from benchmarks.years_drill.calendar.steps import at, choose, plan_step, take_step
+from benchmarks.years_drill.checks.documents import note_copy
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import BankOperation, get_memory
-from benchmarks.years_drill.pages import Upload
+from benchmarks.years_drill.pages import Upload, url
 from cms.backoffice.roles import Role
 
 #: The chance that an unpaid invoice is paid during a month, and that the payment is only half of it.
@@ -18,6 +19,7 @@ PAYMENT_CHANCE = 0.3
 PART_PAYMENT_CHANCE = 0.15
 #: Each statement repeats this many lines of the previous one.
 OVERLAP = 1
+CUSTOMER_ADDRESS = "2 rue Neuve\n75011 Paris"
 
 
 def set_up_invoicing(drill: Drill) -> None:
@@ -36,15 +38,30 @@ def call_dues(drill: Drill) -> None:
     secretary.submit(url("due:call_all", drill.today.year))
 
 
-def invoice_sponsor(drill: Drill) -> None:
+def type_invoice(drill: Drill, customer: str, label: str, amount: int) -> Invoice:
+    """Issue a free invoice to a customer who has no record."""
     accountant = drill.as_role(Role.ACCOUNTANT)
-    customer = {"customer_name": "Laboratoire Exemple", "customer_address": "2 rue Neuve\n75011 Paris"}
-    preview = accountant.submit(url("invoice:free"), customer | {"label_1": "Stand", "total_1": 1200})
+    values = {"customer_name": customer, "customer_address": CUSTOMER_ADDRESS}
+    preview = accountant.submit(url("invoice:free"), values | {"label_1": label, "total_1": amount})
     accountant.submit(preview, button="Établir la facture")
+    return Invoice.objects.filter(customer_name=customer).latest("pk")
+
+
+def invoice_room(drill: Drill) -> None:
+    type_invoice(drill, "Association Exemple", "Salle", 1200)
+
+
+def hand_out_receipt(drill: Drill) -> None:
+    payments = Payment.objects.filter(cancelled_on=None, refunded_payment=None)
+    record = url("payment:inspect", choose(drill, payments.order_by("pk"), "payment"))
+    accountant = drill.as_role(Role.ACCOUNTANT)
+    receipt = accountant.download(accountant.get(record), "Télécharger (PDF)")
+    note_copy(drill, "receipt", record, receipt.content)
 
 
 def _get_unpaid_invoices() -> QuerySet[Invoice]:
-    return Invoice.objects.unpaid().order_by("pk")
+    """Return the unpaid invoices, but for those that their customer has yet to receive on Chorus Pro."""
+    return Invoice.objects.unpaid().exclude(pk__in=Invoice.objects.to_deposit().values("pk")).order_by("pk")
 
 
 def remind_debtors(drill: Drill) -> None:
@@ -62,16 +79,16 @@ def deposit_bad_cheque(drill: Drill) -> None:
     number = drill.values.digits(7)
     payment = {"amount": invoice.outstanding, "means": "cheque", "reference": number}
     drill.as_role(Role.ACCOUNTANT).submit(url("invoice:payer", invoice), payment)
-    _book(drill, f"REMISE CHEQUE {number} {invoice.number}", invoice.outstanding)
+    book(drill, f"REMISE CHEQUE {number} {invoice.number}", invoice.outstanding)
     return_day = drill.today + timedelta(days=35)
     plan_step(drill, at(return_day, 8), return_cheque, number, invoice.outstanding)
 
 
 def return_cheque(drill: Drill, number: str, amount: Decimal) -> None:
-    _book(drill, f"CHEQUE IMPAYE {number}", -amount)
+    book(drill, f"CHEQUE IMPAYE {number}", -amount)
 
 
-def _book(drill: Drill, label: str, amount: Decimal) -> None:
+def book(drill: Drill, label: str, amount: Decimal) -> None:
     get_memory(drill).bank.append(BankOperation(drill.today, label, amount))
 
 
@@ -81,8 +98,8 @@ def import_statement(drill: Drill, payment_chance: float = PAYMENT_CHANCE) -> No
         if drill.random.random() < payment_chance:
             share = 2 if drill.random.random() < PART_PAYMENT_CHANCE else 1
             label = f"VIR SEPA {invoice.customer_name.upper()} {invoice.number}"
-            _book(drill, label, round(max(invoice.outstanding / share, Decimal("0.01")), 2))
-    _book(drill, "FRAIS TENUE DE COMPTE", Decimal("-12.50"))
+            book(drill, label, round(max(invoice.outstanding / share, Decimal("0.01")), 2))
+    book(drill, "FRAIS TENUE DE COMPTE", Decimal("-12.50"))
 
     memory = get_memory(drill)
     accountant = drill.as_role(Role.ACCOUNTANT)

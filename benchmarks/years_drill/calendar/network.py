@@ -9,11 +9,13 @@ from association.organisations.models import Organisation
 from association.people.models import Person, User
 from association.privacy.models import ErasureRequest
 from benchmarks.years_drill.browser import PASSWORD, Browser
-from benchmarks.years_drill.calendar.steps import choose, find_link, press, url
+from benchmarks.years_drill.calendar.steps import choose, find_link, press
+from benchmarks.years_drill.checks.documents import note_copy
 from benchmarks.years_drill.checks.erasure import remember_people
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import get_memory, make_secret
+from benchmarks.years_drill.pages import url
 from cms.backoffice.roles import Role
 
 COLLEGES = {"hopitaux": "Hôpitaux", "cliniques": "Cliniques"}
@@ -71,13 +73,13 @@ def adopt_founding_texts(drill: Drill) -> None:
     secretary.submit(rules_url, {"required_texts": kinds})
 
 
-def admit_member(drill: Drill) -> None:
+def admit_member(drill: Drill, sector: str = "private") -> Membership:
     """Record a facility and its correspondent, admit it, have it sign, and name its representative."""
     secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
     name = f"Clinique {drill.values.last_name()}"
     college = choose(drill, College.objects.filter(slug__in=COLLEGES, in_use=True).order_by("pk"), "college")
     address = {"street": "2 rue Neuve", "postcode": "21000", "city": "Dijon", "notes": make_secret(drill)}
-    billing = {"siret": drill.values.siret(), "sector": "private"}
+    billing = {"siret": drill.values.siret(), "sector": sector}
     form = secretary.get(url("organisation:add")).form(field="name")
     form.add_row("contacts")
     contact = {"contacts-0-role": "correspondent", "contacts-0-email": invent_assistant(drill)}
@@ -95,6 +97,7 @@ def admit_member(drill: Drill) -> None:
     secretary.submit(url("person:affilier", person), {"organisation": organisation, "function": "Direction"})
     mandate = {"organisation": organisation, "person": person, "kind": "holder", "start_on": drill.today}
     secretary.submit(url("representative:add"), mandate)
+    return membership
 
 
 def sign_required_texts(drill: Drill, membership: Membership) -> None:
@@ -182,7 +185,9 @@ def visit_espace(drill: Drill) -> None:
     representative.get(url("espace_organisation"))  # It is a list for somebody who represents several.
     represented = Organisation.objects.represented_by(User.objects.get(email=representative.email))
     member = choose(drill, represented.members().order_by("pk"), "represented member")
-    representative.get(representative.get(url("espace_organisation_detail", member)).link("attestation"))
+    page = representative.get(url("espace_organisation_detail", member))
+    certificate = representative.download(page, "attestation")
+    note_copy(drill, "certificate of membership", url("organisation:inspect", member), certificate.content)
     invoices = url("espace_invoices")
     for _, link in representative.get(invoices).links:
         if link.startswith(invoices) and link != invoices:
@@ -197,6 +202,14 @@ def rename_member(drill: Drill) -> None:
         drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR).submit(
             url("organisation:edit", member.organisation), {"name": name, "display_name": name}
         )
+
+
+def change_college(drill: Drill) -> None:
+    member = choose(drill, Membership.objects.active().with_college().order_by("pk"), "member")
+    others = College.objects.filter(slug__in=COLLEGES, in_use=True).exclude(name=member.college_name)
+    change = {"college": choose(drill, others.order_by("pk"), "other college"), "on": drill.today}
+    with watching(drill, "/adherents/"):
+        drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR).submit(url("membership:change-college", member), change)
 
 
 def erase_former_trainee(drill: Drill) -> None:

@@ -5,11 +5,12 @@ from datetime import timedelta
 from wagtail.models import Page
 
 from association.membership.models import College
-from benchmarks.years_drill.calendar.steps import choose, find_link, press, take_step, url
+from benchmarks.years_drill.calendar.steps import choose, find_link, press, take_step
 from benchmarks.years_drill.checks.mail import get_list_id
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import OptOut, get_memory
+from benchmarks.years_drill.pages import url
 from cms.backoffice.roles import Role
 from newsletter.audiences.models import Segment
 from newsletter.issues.models import IssuePage, Newsletter

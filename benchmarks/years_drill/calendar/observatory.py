@@ -5,10 +5,10 @@ from datetime import timedelta
 
 from association.membership.models import Membership
 from association.organisations.models import TumourSite
-from benchmarks.years_drill.calendar.steps import choose, expect, press, take_step, url
+from benchmarks.years_drill.calendar.steps import choose, expect, press, take_step
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
-from benchmarks.years_drill.pages import Refused
+from benchmarks.years_drill.pages import Refused, url
 from care.models import TumorBoard, ValidationBatch
 from cms.backoffice.roles import Role
 from observatory.reports.models import Edition, Report
@@ -39,6 +39,15 @@ def validate_directories(drill: Drill) -> None:
     manager.submit(url("validationbatch:envoyer", batch), {"to": AUTHORITY})
     with watching(drill, "/rcp/"):
         manager.submit(url("validationbatch:reponse", batch), {"on": drill.today})
+
+
+def add_organ(drill: Drill) -> None:
+    """Have a board take on one more organ, from today."""
+    board = choose(drill, TumorBoard.objects.public().order_by("pk"), "tumour board")
+    others = TumourSite.objects.filter(in_use=True).exclude(pk__in=board.sites.all()).order_by("order", "pk")
+    sites = [*board.sites.order_by("pk"), choose(drill, others[:BOARD_COUNT], "other organ")]
+    drill.as_role(Role.DIRECTORY_MANAGER).submit(url("tumorboard:modifier", board), {"sites": sites})
+    validate_directories(drill)
 
 
 def upload_counts(drill: Drill, *, is_regional: bool = False) -> list[dict]:

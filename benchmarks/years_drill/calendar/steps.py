@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterable
 from datetime import date, datetime, time
 from typing import Any
 
-from django.urls import reverse
 from django.utils import timezone
 
 from benchmarks.years_drill.browser import Browser
@@ -41,15 +40,6 @@ def hand_over(drill: Drill, *paths: str) -> None:
 
 def at(day: date, hour: int) -> datetime:
     return timezone.make_aware(datetime.combine(day, time(hour)))
-
-
-def url(name: str, *arguments: Any, **query: Any) -> str:
-    """Return the path of a URL name. A record stands for its ID."""
-    return reverse(
-        name,
-        args=[getattr(argument, "pk", argument) for argument in arguments],
-        query={key: getattr(value, "pk", value) for key, value in query.items()},
-    )
 
 
 def press(browser: Browser, path: str, data: dict[str, Any]) -> Page:

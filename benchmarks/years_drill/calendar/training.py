@@ -4,10 +4,10 @@ from datetime import date, timedelta
 
 from benchmarks.years_drill.browser import Browser
 from benchmarks.years_drill.calendar.network import sign_in_to_espace
-from benchmarks.years_drill.calendar.steps import at, choose, find_link, plan_step, press, take_step, url
+from benchmarks.years_drill.calendar.steps import at, choose, find_link, plan_step, press, take_step
 from benchmarks.years_drill.checks.public_pages import compare_with_fresh_page, watching
 from benchmarks.years_drill.engine import Drill
-from benchmarks.years_drill.pages import Refused
+from benchmarks.years_drill.pages import Refused, url
 from cms.backoffice.roles import Role
 from training.catalogue.models import CourseSession, TrainingProvider
 from training.registration.services.attendance import get_expected_registrations
@@ -49,6 +49,14 @@ def publish_course(drill: Drill, day: date, price: int, seats: int) -> None:
     plan_step(drill, at(day, 14), record_attendance, session)
     # Time alone closes the sign-ups, with no write that would clear the cache.
     plan_step(drill, at(day, 8), watch_session_start, session)
+
+
+def publish_morning(drill: Drill, day: date, values: dict[str, object]) -> CourseSession:
+    title = drill.values.title()
+    course = {"kind": "training", "title": title, "objectives": "Choisir ses mots"}
+    session = {"day": day, "start": "09:00", "end": "12:00", "city": "Dijon"}
+    _get_manager(drill).submit(url("course:publish"), course | session | values)
+    return CourseSession.objects.get(course__title=title)
 
 
 def _get_page(session: CourseSession) -> str:

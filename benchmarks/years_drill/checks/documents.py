@@ -1,124 +1,88 @@
 """What was issued keeps its bytes: each document is downloaded every month, and compared.
 
-A recorded correction or approval is another document, and a revoked certificate or a reopened year may
-change. Some documents are rendered at each download, and are not compared: a payment's receipt, which says if
-it was cancelled or refunded; a certificate of membership, which speaks of today; and the web and Word copies
-of a report, which lay out its frozen content.
+A correction may bring a new version, if the page of the record still gives the former one. A revoked
+certificate or a reopened year may change. Working copies are not compared: attendance sheets, badges, ballot
+papers, drafts, and the web and Word copies of a report.
 """
 
-from collections.abc import Iterator
-from dataclasses import dataclass
+import re
+from functools import cache, partial
 from hashlib import sha256
 
-from django.urls import reverse
-
-from association.finance.journal.models import FinancialYear, JournalExport
-from association.finance.models import Invoice
-from association.governance.models import Meeting, ReplacedMinutes
+from benchmarks.years_drill.browser import Browser
+from benchmarks.years_drill.checks.issued import Document, list_documents
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.kinds import SUPERUSER
-from cms.core.models import AuditEntry
-from observatory.reports.models import Edition
-from training.registration.models import Certificate
+from benchmarks.years_drill.memory import Copy, get_memory
 
 
-@dataclass(frozen=True)
-class Document:
-    """A file that has left the network. A correction is another document, with another `name`.
-
-    Attributes:
-        url: Where staff download it. It is empty if the document was withdrawn in a way that leaves a record.
-    """
-
-    kind: str
-    name: str
-    url: str
+def _get_versions(drill: Drill) -> dict[tuple[str, str], dict[str, str]]:
+    """Return where each version that was seen is downloaded, by digest, for each (kind, name)."""
+    return drill.notes.setdefault("versions", {})
 
 
-def list_invoices() -> Iterator[Document]:
-    """Yield the invoices. New references for Chorus Pro make a new file, and the former one is kept."""
-    for invoice in Invoice.objects.exclude(number__startswith="H").order_by("pk").prefetch_related("files"):
-        url = reverse("invoice:pdf", args=[invoice.pk])
-        former = sorted(file.pk for file in invoice.files.all() if file.replaced_on)
-        for rank, version in enumerate([*(f"?version={pk}" for pk in former), ""], 1):
-            yield Document("invoice", f"{invoice.number}, file {rank}", url + version)
+def note_new_documents(drill: Drill) -> None:
+    """Download what was issued since the last check. Call it before a step that might alter a document."""
+    for document in list_documents():
+        if (document.kind, document.name) not in _get_versions(drill):
+            _check_document(drill, document)
 
 
-def list_certificates() -> Iterator[Document]:
-    """Yield the certificates. The warning about a self-declared name goes once it is verified.
-
-    One that nobody signs is not final: it is stored once its provider has a signatory.
-    """
-    unsigned = Certificate.objects.filter(file="", registration__session__course__provider__signatory="")
-    unsigned_ids = set(unsigned.values_list("pk", flat=True))
-    for certificate in Certificate.objects.order_by("pk"):
-        url = reverse("registration:certificate", args=[certificate.registration_id])
-        if certificate.pk in unsigned_ids:
-            url = ""
-        for is_declared in (True, False):
-            is_current = certificate.content["declared"] == is_declared and not certificate.revoked_at
-            name = f"{certificate.code}, {'declared' if is_declared else 'verified'} name"
-            yield Document("certificate", name, url if is_current else "")
+def note_copy(drill: Drill, kind: str, page: str, content: bytes) -> None:
+    """Remember a document that somebody asked for. From now on, the page of its record must give it."""
+    get_memory(drill).copies.append(Copy(kind, page, sha256(content).hexdigest()))
 
 
-def list_minutes() -> Iterator[Document]:
-    """Yield the minutes once their last signature is in, and the versions that a correction replaced."""
-    for meeting in Meeting.objects.exclude(signed_hash="", minutes_approved_on=None).order_by("pk"):
-        signature_count = meeting.approvals.exclude(subject="agenda").exclude(approved_at=None).count()
-        is_signed = meeting.signed_hash and (signature_count != 1 or not meeting.secretary)
-        if is_signed or meeting.state == "approved":
-            url = reverse("meeting:minutes", args=[meeting.pk])
-            yield Document("copy of minutes", f"meeting {meeting.pk}, version {meeting.minutes_version}", url)
-    for former in ReplacedMinutes.objects.order_by("pk"):
-        url = reverse("meeting:minutes", args=[former.meeting_id], query={"remplace": former.pk})
-        yield Document("copy of minutes", f"meeting {former.meeting_id}, version {former.version}", url)
-
-
-def list_journals() -> Iterator[Document]:
-    """Yield the exports and the journals of the closed years.
-
-    Reopening a year withdraws its journal, and closing it again issues another.
-    """
-    url = reverse("finance_journal", query={"export": "fec"})
-    for export in JournalExport.objects.order_by("pk"):
-        yield Document("journal", f"export {export.pk}", f"{url}&batch={export.pk}")
-    for year in FinancialYear.objects.order_by("year"):
-        period = f"{url}&start={year.year}-01-01&end={year.year}-12-31"
-        reopenings = AuditEntry.objects.for_instance(year).filter(action="finance.reopen_year").count()
-        for rank in range(reopenings + 1):
-            is_current = rank == reopenings and year.closed_on is not None
-            yield Document("journal", f"{year.year}, closing {rank + 1}", period if is_current else "")
-
-
-def list_reports() -> Iterator[Document]:
-    """Yield the PDF and the figures of each version. Linking the vote that approved it makes another PDF."""
-    for edition in Edition.objects.order_by("pk"):
-        pdf, figures = (reverse("edition:file", args=[edition.pk, kind]) for kind in ("pdf", "csv"))
-        count = AuditEntry.objects.for_instance(edition).filter(action="observatory.approve").count()
-        for rank in range(count + 1):
-            yield Document("report", f"edition {edition.pk}, file {rank + 1}", pdf if rank == count else "")
-        yield Document("table of a report", f"edition {edition.pk}", figures)
-
-
-def list_documents() -> list[Document]:
-    return [*list_invoices(), *list_certificates(), *list_minutes(), *list_journals(), *list_reports()]
+def check_copies(drill: Drill) -> None:
+    staff = drill.as_role(SUPERUSER)
+    for copy in get_memory(drill).copies:
+        drill.comparisons[copy.kind] += 1
+        if not any(_download(staff, link) == copy.digest for link in _find_versions(staff, copy.page)):
+            drill.report(f"{copy.kind} is not kept as it left", f"{copy.page} gives no such file.")
 
 
 def check_documents(drill: Drill) -> None:
     """Report each issued document that has changed, cannot be downloaded, or is gone."""
-    digests: dict[tuple[str, str], str] = drill.notes.setdefault("digests", {})
-    documents = {(document.kind, document.name): document.url for document in list_documents()}
-    for kind, name in [key for key in digests if key not in documents]:
+    versions = _get_versions(drill)
+    documents = list_documents()
+    for kind, name in sorted(versions.keys() - {(document.kind, document.name) for document in documents}):
         drill.report(f"{kind} is gone", name)
-        del digests[kind, name]
+        del versions[kind, name]
+    for document in documents:
+        _check_document(drill, document)
+
+
+def _check_document(drill: Drill, document: Document) -> None:
+    if document.url == "":
+        return
     staff = drill.as_role(SUPERUSER)
-    for (kind, name), url in documents.items():
-        if not url:
+    download = cache(partial(_download, staff))
+    address = document.url or next(iter(_find_versions(staff, document.page)), "")
+    if not (address and download(address)):
+        drill.report(f"{document.kind} cannot be downloaded", f"{document.name}: {address or document.page}")
+        return
+    versions = _get_versions(drill).setdefault((document.kind, document.name), {})
+    for digest, former in list(versions.items()):
+        drill.comparisons[document.kind] += 1
+        if download(former) == digest:
             continue
-        page = staff.get(url)
-        digest = sha256(page.content).hexdigest()
-        if page.status != 200 or page.is_html:
-            drill.report(f"{kind} cannot be downloaded", f"{name}: {url} answers {page.status}")
-        elif digests.setdefault((kind, name), digest) != digest:
-            drill.report(f"{kind} has changed", f"{name}: {url}")
-            digests[kind, name] = digest
+        if kept := next(
+            (link for link in _find_versions(staff, document.page) if download(link) == digest), ""
+        ):
+            versions[digest] = kept
+        else:
+            drill.report(f"{document.kind} has changed", f"{document.name}: {former}")
+            del versions[digest]
+    versions.setdefault(download(address), address)
+
+
+def _download(staff: Browser, address: str) -> str:
+    """Return the digest of a file, or "" if the site does not give it."""
+    page = staff.get(address)
+    return sha256(page.content).hexdigest() if page.status == 200 and not page.is_html else ""
+
+
+def _find_versions(staff: Browser, page: str) -> list[str]:
+    """Return the links to the versions of the documents of a record, given its page."""
+    links = staff.get(page).links if page else []
+    return [link for label, link in links if re.search(r"version[ =]\d", f"{label} {link}")]

@@ -13,7 +13,7 @@ from wagtail.documents import get_document_model
 from wagtail.models import CollectionViewRestriction, Page, PageViewRestriction
 
 from association.people.models import PersonEmail
-from benchmarks.years_drill.checks.documents import list_documents
+from benchmarks.years_drill.checks.issued import list_documents
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import get_memory
 from benchmarks.years_drill.pages import get_text

@@ -9,17 +9,10 @@ from benchmarks.years_drill.browser import Browser
 from benchmarks.years_drill.calendar.network import (
     create_person,
 )
-from benchmarks.years_drill.calendar.steps import (
-    choose,
-    expect,
-    find_links,
-    hand_over,
-    plan_step,
-    url,
-)
+from benchmarks.years_drill.calendar.steps import choose, expect, find_links, hand_over, plan_step
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
-from benchmarks.years_drill.pages import Refused
+from benchmarks.years_drill.pages import Refused, url
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.models import ErrorReport, RegionalNeed, Trial, TumorBoard
 from cms.backoffice.roles import Role

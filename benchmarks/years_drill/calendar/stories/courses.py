@@ -1,31 +1,28 @@
 """A course that a company funds, a session whose participants the staff look after, and a congress."""
 
-import re
-from datetime import date, timedelta
+from datetime import timedelta
 
 from benchmarks.years_drill.browser import Browser
 from benchmarks.years_drill.calendar.network import (
     create_person,
 )
-from benchmarks.years_drill.calendar.steps import (
-    at,
-    choose,
-    expect,
-    find_link,
-    hand_over,
-    plan_step,
-    take_step,
-    url,
+from benchmarks.years_drill.calendar.orders import ADDRESS, order_seats, publish_event
+from benchmarks.years_drill.calendar.sponsors import publish_funded_course
+from benchmarks.years_drill.calendar.steps import at, choose, expect, hand_over, plan_step, take_step
+from benchmarks.years_drill.calendar.training import (
+    invoice_seats,
+    publish_morning,
+    record_attendance,
+    sign_up_as_guest,
 )
-from benchmarks.years_drill.calendar.training import invoice_seats, record_attendance, sign_up_as_guest
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.pages import url
 from cms.backoffice.roles import Role
 from training.billing.models import BillingDocument, InvoicedSeat
-from training.catalogue.models import CourseSession, TicketType, Trainer
+from training.catalogue.models import CourseSession, TicketType
 from training.charter.models import FundingCharter
 
-ADDRESS = "3 rue Haute\n21000 Dijon"
 TICKETS: list[dict[str, object]] = [
     {"label": "Sur place", "price": 80, "capacity": 3},
     {"label": "À distance", "price": 30, "is_remote": True},
@@ -36,54 +33,13 @@ def _get_manager(drill: Drill) -> Browser:
     return drill.as_role(Role.TRAINING_MANAGER)
 
 
-def _publish(drill: Drill, day: date, values: dict[str, object]) -> CourseSession:
-    title = drill.values.title()
-    course = {"kind": "training", "title": title, "objectives": "Choisir ses mots"}
-    session = {"day": day, "start": "09:00", "end": "12:00", "city": "Dijon"}
-    _get_manager(drill).submit(url("course:publish"), course | session | values)
-    return CourseSession.objects.get(course__title=title)
-
-
 def fund_course(drill: Drill) -> None:
-    """Declare a company's grant and the speaker's interests, then have the charter signed through a link."""
-    manager = _get_manager(drill)
-    speaker = create_person(drill)
-    since = drill.now
-    manager.submit(url("trainer:add"), {"person": speaker})
-    form = manager.get(url("course:publish")).form(field="themes")
-    theme = choose(drill, form.controls["themes"].options, "theme")
-    trainer = Trainer.objects.get(person=speaker)
-    team = {"speakers": trainer, "lead": trainer, "themes": theme}
-    course = _publish(drill, drill.today + timedelta(days=20), team | {"funding": "review"}).course
-    charter = FundingCharter.objects.filter(course=course).latest("pk")
-    form_url = url("fundingcharter:financement", charter)
-    form = manager.get(form_url).form(field="budget")
-    funding = {
-        "new0_name": f"Laboratoire {drill.values.last_name()}",
-        "new0_amount": 100,
-        "new0_purpose": "Location de la salle",
-        "new0_agreement": drill.values.code(),
-        "new0_accepted_by": drill.values.last_name(),
-        "new0_accepted_as": "direction",
-        "budget": 5000,
-        "commitments": list(form.controls["commitments"].options),
+    grant = {
+        "name": f"Laboratoire {drill.values.last_name()}",
+        "amount": 100,
+        "purpose": "Location de la salle",
     }
-    if "adoption_decision" in form.controls:
-        funding["adoption_decision"] = "Conseil d’administration"
-        funding["adopted_on"] = drill.today
-    manager.submit(form, funding)
-    link = find_link(drill, "/interets/", since=since, to=speaker.preferred_email)
-    drill.visitor().submit(link, {"nothing": True}, fill=False)
-    address = drill.values.email()
-    signer = {
-        "signer_name": drill.values.last_name(),
-        "signer_capacity": "présidence",
-        "signer_email": address,
-    }
-    manager.submit(form_url, signer, button="Envoyer à la signature")
-    link = find_link(drill, "/financement-a-signer/", since=since, to=address)
-    with watching(drill, "/formations/", "/financement-formations/"):
-        drill.visitor().submit(link, button="Signer et publier")
+    charter = publish_funded_course(drill, grant)
     plan_step(drill, drill.today + timedelta(days=25), record_grant, charter)
 
 
@@ -99,7 +55,7 @@ def welcome_participants(drill: Drill) -> None:
     """Fill a small paid session from the back office, send its quotes, move it, and moderate its sign-ups."""
     manager = _get_manager(drill)
     day = drill.today + timedelta(days=10)
-    session = _publish(drill, day, {"funding": "none", "price": 60, "capacity": 1})
+    session = publish_morning(drill, day, {"funding": "none", "price": 60, "capacity": 1})
     for _ in range(3):
         payer = {"payer": "person", "billed_to": ADDRESS}
         manager.submit(url("registration:sign_up", session), {"person": create_person(drill)} | payer)
@@ -124,17 +80,9 @@ def open_doors(drill: Drill, session: CourseSession) -> None:
 
 def hold_congress(drill: Drill) -> None:
     """Sell tickets, alone and by an order, invoice them, then correct what was invoiced."""
-    manager = _get_manager(drill)
     day = drill.today + timedelta(days=12)
-    form = manager.get(url("course:publish")).form(field="title")
-    title = drill.values.title()
-    values = {"title": title, "day": day, "start": "09:00", "end": "17:00", "city": "Dijon"}
-    for rank, ticket in enumerate(TICKETS):
-        form.add_row("ticket_types")
-        values |= {f"ticket_types-{rank}-{name}": value for name, value in ticket.items()}
     with watching(drill, "/formations/"):
-        manager.submit(form, values | {"remote_link": drill.values.url(), "funding": "none"})
-    session = CourseSession.objects.get(course__title=title)
+        session = publish_event(drill, day, TICKETS)
     on_site, remote = session.course.ticket_types.order_by("sort_order")
     take_step(drill, order_seats, session, on_site)
     for ticket_type in (on_site, on_site, remote):  # The second one has to wait.
@@ -143,21 +91,6 @@ def hold_congress(drill: Drill) -> None:
     plan_step(drill, drill.today + timedelta(days=3), correct_bookings, session, remote)
     plan_step(drill, at(day, 9), welcome_walk_in, session, remote)
     plan_step(drill, at(day, 18), record_attendance, session)
-
-
-def order_seats(drill: Drill, session: CourseSession, ticket_type: TicketType) -> None:
-    """Have an office order seats for two colleagues, and confirm by the link of its e-mail."""
-    office = drill.visitor()
-    since = drill.now
-    page = office.get(office.get(url("session_sign_up", session)).link("une seule commande"))
-    form = office.submit(page, button="Ajouter une personne", fill=False).form(field="orderer_email")
-    email = drill.values.email()
-    tickets = {name: ticket_type for name in form.controls if name.endswith("ticket_type")}
-    addresses = {name: drill.values.email() for name in form.controls if re.fullmatch(r"(.*-)?email", name)}
-    payer = {"orderer_email": email, "payer": "employer", "other_employer": True, "billed_to": ADDRESS}
-    office.submit(form, tickets | addresses | payer, button="Continuer")
-    link = find_link(drill, "/inscription/commande/", since=since, to=email)
-    office.submit(link, button="Confirmer la commande")
 
 
 def correct_bookings(drill: Drill, session: CourseSession, remote: TicketType) -> None:

@@ -11,17 +11,11 @@ from benchmarks.years_drill.calendar.network import (
     create_person,
     get_representatives,
 )
-from benchmarks.years_drill.calendar.steps import (
-    choose,
-    find_link,
-    hand_over,
-    plan_step,
-    url,
-)
+from benchmarks.years_drill.calendar.steps import choose, find_link, hand_over, plan_step
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import get_memory
-from benchmarks.years_drill.pages import Upload
+from benchmarks.years_drill.pages import Upload, url
 from cms.backoffice.roles import Role
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 

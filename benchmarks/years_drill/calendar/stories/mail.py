@@ -7,8 +7,9 @@ from datetime import timedelta
 from association.membership.models import Membership
 from benchmarks.years_drill.calendar.network import get_representatives
 from benchmarks.years_drill.calendar.newsletters import write_issue
-from benchmarks.years_drill.calendar.steps import hand_over, url
+from benchmarks.years_drill.calendar.steps import hand_over
 from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.pages import url
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from cms.mail.transports import ConnectionInterruptedError, MessageRefusedError, RecipientRefusedError

@@ -18,18 +18,10 @@ from benchmarks.years_drill.calendar.meetings import (
     prepare_meeting,
 )
 from benchmarks.years_drill.calendar.network import COLLEGES, get_representatives
-from benchmarks.years_drill.calendar.steps import (
-    at,
-    choose,
-    hand_over,
-    plan_step,
-    press,
-    take_step,
-    url,
-)
+from benchmarks.years_drill.calendar.steps import at, choose, hand_over, plan_step, press, take_step
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
-from benchmarks.years_drill.pages import Page
+from benchmarks.years_drill.pages import Page, url
 from cms.backoffice.roles import Role
 
 

@@ -22,17 +22,9 @@ from benchmarks.years_drill.calendar.network import (
     sign_in_to_espace,
     sign_required_texts,
 )
-from benchmarks.years_drill.calendar.steps import (
-    choose,
-    find_link,
-    find_links,
-    hand_over,
-    plan_step,
-    press,
-    url,
-)
+from benchmarks.years_drill.calendar.steps import choose, find_link, find_links, hand_over, plan_step, press
 from benchmarks.years_drill.engine import Drill
-from benchmarks.years_drill.pages import Upload
+from benchmarks.years_drill.pages import Upload, url
 from cms.backoffice.roles import Role
 from cms.imports.models import ImportBatch
 

@@ -8,12 +8,12 @@ from wagtail.documents import get_document_model
 from wagtail.models import Collection, Page
 
 from benchmarks.years_drill.browser import Browser
-from benchmarks.years_drill.calendar.steps import choose, expect, plan_step, press, url
+from benchmarks.years_drill.calendar.steps import choose, expect, plan_step, press
 from benchmarks.years_drill.checks.public_pages import check_cited_documents, watching
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.filling import write_rich_text
 from benchmarks.years_drill.memory import get_memory
-from benchmarks.years_drill.pages import contains
+from benchmarks.years_drill.pages import contains, url
 from cms.backoffice.roles import Role
 
 
