@@ -31,16 +31,16 @@ def check_closed_years(drill: Drill) -> None:
         if "Cet exercice est clôturé" not in closing.text:
             continue
         accounts = _read_accounts(staff, closing, year)
-        _read_again(drill, Figure.CLOSED_ACCOUNTS, year, accounts, basis=drill.performed[REOPENING])
+        read_again(drill, Figure.CLOSED_ACCOUNTS, year, accounts, basis=drill.performed[REOPENING])
 
         colleges = members.read_report(staff, date(year, 12, 31))
         corrections = [drill.backdatings[year], *(drill.performed[kind] for kind in MEMBER_CORRECTIONS)]
-        _read_again(drill, Figure.CLOSED_MEMBERS, year, colleges, basis=corrections)
+        read_again(drill, Figure.CLOSED_MEMBERS, year, colleges, basis=corrections)
 
         if meetings := activity.read_meetings(staff, year):
             # A late or withdrawn upload changes the meetings, and with them the figures.
             counts = sorted((row["Date"], row["Identifiant de la RCP"], row["Dossiers"]) for row in meetings)
-            _read_again(drill, Figure.CLOSED_ACTIVITY, year, activity.read_organs(staff, year), basis=counts)
+            read_again(drill, Figure.CLOSED_ACTIVITY, year, activity.read_organs(staff, year), basis=counts)
 
 
 def _read_accounts(staff: Browser, closing: Page, year: int) -> dict[str, object]:
@@ -51,7 +51,7 @@ def _read_accounts(staff: Browser, closing: Page, year: int) -> dict[str, object
     return accounts | {row["Pièce"]: [row["Échéance"], row["Retard"], row["Solde"]] for row in items}
 
 
-def _read_again(drill: Drill, figure: Figure, year: int, reading: Mapping[str, Any], basis: object) -> None:
+def read_again(drill: Drill, figure: Figure, year: int, reading: Mapping[str, Any], basis: object) -> None:
     """Compare a reading with the last one, if its `basis`, which a correction changes, is still the same."""
     readings = drill.notes.setdefault("closed years", {})
     former_basis, former = readings.get((figure, year), (None, None))
