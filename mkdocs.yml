@@ -58,5 +58,6 @@ nav:
       - docs/decisions.md
       - docs/api.md
       - docs/funding-charter.md
+      - docs/years-drill.md
       - docs/releasing.md
       - demo/data/README.md

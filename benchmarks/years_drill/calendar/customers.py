@@ -74,5 +74,8 @@ def absorb_member(drill: Drill) -> None:
     payment = {"amount": round(call.total / 2, 2), "means": "cheque", "reference": drill.values.digits(7)}
     drill.as_role(Role.ACCOUNTANT).submit(url("invoice:payer", call), payment)
     book(drill, f"REMISE CHEQUE {payment['reference']} {call.number}", payment["amount"])
-    merger = {"cause": "merger", "into": absorber, "on": drill.today, "unpaid_dues": "transfer"}
-    secretary.submit(url("membership:end", membership), merger)
+    form = secretary.get(url("membership:end", membership)).form(field="cause")
+    merger = {"cause": "merger", "into": absorber, "on": drill.today}
+    if "transfer" in form.controls["unpaid_dues"].options:  # Where it is a choice, and not the rule.
+        merger["unpaid_dues"] = "transfer"
+    secretary.submit(form, merger)
