@@ -2,6 +2,7 @@
 
 from association.merging import registry
 from association.merging.registry import MergeRelation
+from association.merging.steps import MergeSides, MoveStep
 
 #: The columns that hold record ids but are not changed by a merge, each with the reason.
 IGNORED_COLUMNS = {
@@ -22,6 +23,16 @@ IGNORED_COLUMNS = {
     ("merging.Merge", "absorbed_id"): "a merge says what it was about, even after another one",
 }
 
+
+def plan_documents_merge(sides: MergeSides) -> list[MoveStep]:
+    """Move the issued documents under keys of their own, since those of the survivor do not replace them."""
+    name = str(sides.absorbed)[:200]
+    return [
+        MoveStep([row], {"key": f"{row.key}:{sides.absorbed.pk}", "subject": row.subject or name})
+        for row in sides.absorbed_rows
+    ]
+
+
 registry.register_relations_to_any_record(
     MergeRelation(
         "outbox.Message",
@@ -31,7 +42,15 @@ registry.register_relations_to_any_record(
         watched=("recipient_type", "recipient_id"),
         singular="e-mail envoyé",
         plural="e-mails envoyés",
-    )
+    ),
+    MergeRelation(
+        "documents.IssuedDocument",
+        "object_id",
+        plan_documents_merge,
+        content_type_field="content_type",
+        singular="document émis",
+        plural="documents émis",
+    ),
 )
 for (model, field), why in IGNORED_COLUMNS.items():
     registry.register_ignored_column(model, field, why)

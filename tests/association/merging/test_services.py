@@ -6,6 +6,7 @@ from functools import partial
 import pytest
 from django.utils import timezone
 
+from association.membership.document_kinds import CERTIFICATE
 from association.membership.representatives.models import Representative
 from association.merging.models import Merge, PossibleDuplicate
 from association.merging.personal_data import erase_from_merges, get_subject_merges, get_subject_suspicions
@@ -19,6 +20,7 @@ from association.people.models import Affiliation, Person, PersonEmail, PublicPr
 from association.people.services.staff import close_account, grant_role, reopen_account
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
+from cms.documents.services import add_version
 from cms.mail.models import Message
 from cms.mail.services import queue_raw_email
 from cms.privacy.subjects import Subject
@@ -318,3 +320,18 @@ def test_representative_term_ended_since_merge_blocks_undo():
     Representative.objects.filter(person=person).update(end_on=date(2025, 1, 1))
     with pytest.raises(UndoBlockedError, match="a changé depuis"):
         undo(merge=merge_record, user=None)
+
+
+def test_documents_issued_on_one_day_to_both_organisations_outlive_the_merge_and_its_undoing():
+    survivor, absorbed = factories.OrganisationFactory.create_batch(2)
+    for organisation, content in ((survivor, b"Albi"), (absorbed, b"Rodez")):
+        add_version(kind=CERTIFICATE, record=organisation, content=content, key="2026-05-04")
+
+    def list_documents(organisation):
+        return [(row.read(), row.subject) for row in organisation.issued_documents.all()]
+
+    done = absorb(survivor, absorbed)
+    assert list_documents(survivor) == [(b"Albi", ""), (b"Rodez", str(absorbed))]
+
+    undo(merge=done, user=factories.UserFactory())
+    assert [list_documents(row) for row in (survivor, absorbed)] == [[(b"Albi", "")], [(b"Rodez", "")]]
