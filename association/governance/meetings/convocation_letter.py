@@ -83,12 +83,15 @@ def render_convocation_pdf(meeting: Meeting, *, sent_on: date | None = None, rep
             letter that says that it was rebuilt.
         replacement: The sentence that names the former version.
     """
+    data = _get_letter_data(meeting, sent_on)
     if meeting.convened_at and not sent_on:
+        for post in data["posts"]:
+            post["short_terms"] = ""  # A letter that was not kept announced none.
         replacement = (
             f"Lettre reconstituée le {french_date(timezone.localdate())}, avec les textes et les "
             "candidatures de ce jour. L’original n’a pas été conservé et peut en différer."
         )
-    data = _get_letter_data(meeting, sent_on) | {"replacement": replacement}
+    data["replacement"] = replacement
     return pdf.compile("association/governance/meetings/documents/convocation.typ", data)
 
 

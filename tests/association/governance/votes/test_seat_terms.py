@@ -147,8 +147,15 @@ def test_holder_who_withdraws_after_a_round_does_not_shorten_the_term(meeting, m
 
 
 def test_convocation_and_ballot_papers_announce_the_short_term(meeting, election):
-    for content in (render_convocation_pdf(meeting), render_ballot_papers(meeting, [election])):
+    letter = render_convocation_pdf(meeting, sent_on=today())
+    for content in (letter, render_ballot_papers(meeting, [election])):
         assert ANNOUNCEMENT in " ".join(parse_pdf(content).words.split())
+
+
+def test_rebuilt_convocation_does_not_claim_to_have_announced_the_short_term(meeting, election):
+    meeting.convened_at = meeting.created_at
+    text = " ".join(parse_pdf(render_convocation_pdf(meeting)).words.split())
+    assert [words in text for words in ("reconstituée", "Castan", UNTIL_SHORT)] == [True, True, False]
 
 
 def test_screens_announce_the_short_term_before_the_vote(meeting, members, election, secretary_client):
