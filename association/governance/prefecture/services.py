@@ -45,10 +45,15 @@ class OfficerDetailsLink(PersonalLink[Person]):
 
 @transaction.atomic
 def issue_declaration_file() -> IssuedDocument:
-    """Return the file of the pending changes, stored. It is a new version if it no longer says the same."""
+    """Return the file of the pending changes, stored. It is a new version if it no longer says the same.
+
+    Without any change, it is the list of today's officers, which replaces that of no other day.
+    """
     changes = get_pending_changes()
     keys = sorted(change.key for change in changes)
     undeclared = DeclarationFile.objects.filter(declaration=None)
+    if not changes:
+        undeclared = undeclared.filter(issued_documents__issued_on=today())
     existing = next((row for row in undeclared if row.change_keys == keys), None)
     record = existing or DeclarationFile.objects.create(change_keys=keys)
     return issue_if_changed(kind=PREFECTURE_FILE, record=record, data=get_declaration_data(changes))
@@ -91,7 +96,10 @@ def _keep_declared_files(declaration: PrefectureDeclaration, changes: list[Chang
     downloaded = DeclarationFile.objects.filter(
         declaration=None, issued_documents__issued_on__lte=declaration.declared_on
     )
-    declared = [row.pk for row in downloaded if keys & set(row.change_keys) or keys == set(row.change_keys)]
+    if keys:
+        declared = [row.pk for row in downloaded if keys & set(row.change_keys)]
+    else:
+        declared = [row.pk for row in downloaded if not row.change_keys][-1:]
     if declared:
         DeclarationFile.objects.filter(pk__in=declared).update(declaration=declaration)
     elif changes and declaration.declared_on == today():

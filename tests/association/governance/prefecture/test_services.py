@@ -74,6 +74,18 @@ def test_declaration_of_another_day_gets_no_file_that_was_made_since(director):
     assert IssuedDocument.objects.count() == 2
 
 
+def test_list_of_unchanged_officers_bears_the_day_on_which_it_is_asked_for(director):
+    services.record_declaration(declared_on=today())
+    first = services.issue_declaration_file()
+    assert services.issue_declaration_file() == first
+    advance_clock(timedelta(days=200))
+
+    later = services.issue_declaration_file()
+
+    assert (later.issued_on, later.version) == (today(), 1)
+    assert get_declared_versions(services.record_declaration(declared_on=today())) == [later]
+
+
 def test_file_is_the_data_of_the_officers_that_it_lists(director):
     former = hold(create_seat("Blanc"), factories.create_person(), start_on=director.start_on, end_on=today())
     record = services.issue_declaration_file().record
