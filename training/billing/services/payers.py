@@ -256,7 +256,8 @@ def get_keys_ordered_by_representative(payers: Collection[Payer]) -> set[str]:
     order_ids = {payer.key: payer.fees[0].registration.order_id for payer in payers if payer.organisation}
     if not any(order_ids.values()):
         return set()
-    emails = dict(SignUpRequest.objects.filter(pk__in=order_ids.values()).values_list("pk", "email"))
+    orders = SignUpRequest.objects.filter(pk__in=[pk for pk in order_ids.values() if pk])
+    emails = dict(orders.values_list("pk", "email"))
     addresses = PersonEmail.objects.trusted().filter(address__in=emails.values())
     terms = Representative.objects.authorised().filter(person__emails__in=addresses)
     represented = set(terms.values_list("person__emails__address", "organisation"))

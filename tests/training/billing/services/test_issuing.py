@@ -131,7 +131,7 @@ def test_invoice_states_the_days_of_each_trainee_once_one_has_missed_some(lesson
 
     lines = issue_for(*seats).lines.all()
 
-    assert [(line.total, "heures suivies" in line.description) for line in lines] == [
+    assert [(line.total, "suivies sur" in line.description) for line in lines] == [
         (50, True),
         (100, True),
         (100, False),

@@ -47,4 +47,11 @@ def staff():
 
 @pytest.fixture(autouse=True)
 def _certificates_are_not_drawn(monkeypatch):
-    monkeypatch.setattr(certificate_files.pdf, "compile", lambda *args, **options: b"%PDF")
+    compile_pdf = certificate_files.pdf.compile
+
+    def compile_unless_certificate(template, *args, **options):
+        if template.endswith("certificate.typ"):
+            return b"%PDF"
+        return compile_pdf(template, *args, **options)
+
+    monkeypatch.setattr(certificate_files.pdf, "compile", compile_unless_certificate)
