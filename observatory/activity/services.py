@@ -11,7 +11,7 @@ from django.db import transaction
 from django.db.models import Count, Q, Sum
 
 from care.entries.services.contacts import group_entries_by_contact
-from care.models import TumorBoard
+from care.models import FormerValue, TumorBoard
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -295,14 +295,21 @@ def get_due_fortnight(on: date | None = None) -> int:
     return rules.get_last_ended_fortnight(on or today(), ObservatorySettings.current().delivery_days + 1)
 
 
+def _list_expected_boards(fortnight: int, boards: BoardQuerySet) -> list[TumorBoard]:
+    """Return the running boards that were not paused in a fortnight, even by a suspension since cleared."""
+    day = rules.last_day(fortnight)
+    suspended = FormerValue.objects.filter(start_on__lte=day, end_on__gt=day).values("board")
+    running = boards.running().exclude(pk__in=suspended).select_related("organisation", "centre")
+    return [board for board in running if not board.is_paused(day)]
+
+
 def get_late_boards(fortnight: int) -> list[TumorBoard]:
     """Return the running boards that submitted an earlier fortnight, however long ago, but not this one."""
     delivered = FortnightTotal.objects.delivered()
     earlier = delivered.filter(fortnight__lt=fortnight).values("board")
     done = delivered.filter(fortnight=fortnight).values("board")
-    boards = get_monitored_boards().running().select_related("organisation", "centre")
-    late = boards.filter(pk__in=earlier).exclude(pk__in=done)
-    return [board for board in late if not board.is_paused(rules.last_day(fortnight))]
+    late = get_monitored_boards().filter(pk__in=earlier).exclude(pk__in=done)
+    return _list_expected_boards(fortnight, late)
 
 
 def get_submission_status(fortnight: int, boards: BoardQuerySet) -> dict[TumorBoard, bool]:
@@ -310,9 +317,7 @@ def get_submission_status(fortnight: int, boards: BoardQuerySet) -> dict[TumorBo
     delivered = set(
         FortnightTotal.objects.delivered().filter(fortnight=fortnight).values_list("board", flat=True)
     )
-    day = rules.last_day(fortnight)
-    running = boards.running().select_related("organisation", "centre")
-    return {board: board.pk in delivered for board in running if not board.is_paused(day)}
+    return {board: board.pk in delivered for board in _list_expected_boards(fortnight, boards)}
 
 
 def get_late_own_boards(fortnight: int) -> list[TumorBoard]:

@@ -201,6 +201,11 @@ def test_board_is_late_once_it_has_submitted_and_while_it_runs(boards):
     )
     assert services.get_late_boards(NOW) == [late]
     assert set(services.get_boards_to_submit(NOW, TumorBoard.objects.all())) == {late, newcomer}
+    # A suspension that was cleared since still excuses the fortnights that it covered.
+    late.former_values.create(
+        field="suspension", start_on=rules.first_day(NOW), end_on=rules.first_day(NOW + 1)
+    )
+    assert services.get_late_boards(NOW) == []
 
 
 def test_reminder_goes_once_to_the_team_and_to_the_contacts_who_upload_their_own_counts(boards):
