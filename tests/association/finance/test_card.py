@@ -352,7 +352,7 @@ def test_without_keys_the_link_gives_the_means_to_pay_and_only_its_own_documents
     shared = pay(invoice, other, amount=100)
     foreign = pay(other, amount=10)
     url = InvoiceLink(invoice).path
-    statuses = [client.get(url, {"recu": row.number}).status_code for row in (own, shared, foreign)]
+    statuses = [client.post(f"{url}?recu={row.number}").status_code for row in (own, shared, foreign)]
     assert statuses == [200, 404, 404]
     assert client.get(url, {"pdf": ""})["Content-Type"] == "application/pdf"
     page = client.post(InvoiceLink(other).path, {"pay": ""}, follow=True).text
