@@ -95,7 +95,9 @@ def get_credits(user: User) -> dict[int, Decimal | None]:
 
 def get_computed_columns(user: User) -> list[tuple[str, Accessor]]:
     """Return the columns that count or date the rows of other tables, as they are today."""
-    sources = [(activity.heading, activity.get_last_dates) for activity in get_activities(user)]
+    sources: list[tuple[str, Callable[[], Mapping[int, object]]]] = [
+        (activity.heading, activity.get_last_dates) for activity in get_activities(user)
+    ]
     if user.has_perm("people.view_person"):
         sources.insert(0, ("Personnes en poste", count_people))
     if user.has_perm(VIEW_DUES_PERMISSION):

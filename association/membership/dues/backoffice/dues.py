@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable
 from decimal import Decimal
+from typing import Any
 
 import django_filters
 from django.db.models import Case, Max, QuerySet, When
@@ -204,7 +205,7 @@ class DueIndexView(RecordIndexView):
             buttons.append(HeaderButton("Relancer les retards", url=url, icon_name="mail", priority=20))
         return [*buttons, *super().header_buttons]
 
-    def get_table(self, object_list: Iterable[Due]) -> Table:
+    def get_table(self, object_list: Iterable[Any]) -> Table:
         """Name the debtors only on a page where one of them is not the member."""
         table = super().get_table(object_list)
         if "columns" not in self.request.GET and not any(due.transferred_to for due in object_list):
@@ -288,7 +289,7 @@ class DueViewSet(RecordViewSet):
         EuroColumn("amount", label="Montant", accessor="net_amount", sort_key="amount", classname="bo-wide"),
         EuroColumn("paid", label="Reçu", accessor=lambda due: due.paid or None, classname="bo-wide"),
         EuroColumn("outstanding", label="Reste dû", accessor=lambda due: due.outstanding or None),
-        Column("debtor", label="Débiteur"),
+        Column("debtor", label="Débiteur", accessor=lambda due: due.transferred_to or ""),
         AbsoluteDateColumn(
             "due_on", label="Échéance", accessor="deadline", sort_key="deadline", classname="bo-wide"
         ),

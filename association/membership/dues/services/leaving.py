@@ -122,7 +122,7 @@ def _abandon(due: Due, reason: str, user: User | None) -> None:
     if due.invoice is None:
         dues.exempt_due(due=due, reason=reason, user=user)
         return
-    for call in Invoice.objects.filter(Q(pk=due.invoice_id) | Q(transferred_to=due.invoice)).unpaid():
+    for call in Invoice.objects.filter(Q(pk=due.invoice.pk) | Q(transferred_to=due.invoice)).unpaid():
         write_off(invoice=call, reason=reason, user=user)
 
 
@@ -153,7 +153,7 @@ def _transfer(due: Due, into: Organisation, user: User | None) -> None:
     subject = f"Cotisation {due.year} : solde repris de « {due.membership} »"
     customer = Customer.from_organisation(into)
     if due.invoice:
-        if not Invoice.objects.filter(pk=due.invoice_id).unpaid().exists():
+        if not Invoice.objects.filter(pk=due.invoice.pk).unpaid().exists():
             return  # The balance is that of an earlier call, whose payment was returned.
         reason = f"Solde facturé à « {into} » après la fusion"
         due.invoice = transfer_balance(
