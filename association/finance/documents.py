@@ -33,12 +33,15 @@ MEANS_PHRASES: dict[str, str] = {
 }
 
 
-def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> bytes:
+def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM, replacement: str = "") -> bytes:
     """Render an invoice as a Factur-X PDF. To hand it to somebody, call `get_invoice_pdf()` instead.
 
     An imported call was issued elsewhere. It gives a mere statement, dated today, without its number, its
     deadline or data for a program to book. Its credit note has no such data either: they must give the number
     and the date of the call (BR-FR-CO-05), and the import reads no number and may have assumed the date.
+
+    Args:
+        replacement: The sentence that names the version that this one corrects.
     """
     seller = get_seller(invoice)
     original = invoice.corrected_invoice
@@ -63,6 +66,7 @@ def render_invoice(invoice: Invoice, variant: Variant = Variant.PLATFORM) -> byt
         "subject": invoice.subject,
         "notes": invoice.notes,
         "title": title,
+        "replacement": replacement,
         "is_statement": invoice.is_imported,
         "customer": invoice.customer_lines,
         "corrects": correction,

@@ -4,7 +4,10 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from typing import cast
 
+from django.contrib.contenttypes.models import ContentType
 from django.db.models import ForeignObjectRel, ManyToManyRel, Max, Model
+
+from cms.documents.models import IssuedDocument
 
 
 def find_referencing_models(
@@ -50,6 +53,11 @@ def find_latest_references(
             references = references.exclude(pk__in=pks)
         for pk, last in references.order_by().values_list(f"{name}_id").annotate(Max("pk")):
             yield LatestReference(pk, str(related_model._meta.verbose_name), str(last))
+    if hasattr(model, "issued_documents"):
+        content_type = ContentType.objects.get_for_model(model)
+        documents = IssuedDocument.objects.filter(content_type=content_type, object_id__in=pks)
+        for pk, last in documents.order_by().values_list("object_id").annotate(Max("pk")):
+            yield LatestReference(pk, str(IssuedDocument._meta.verbose_name), str(last))
 
 
 def _get_reverse_relations(model: type[Model]) -> list[ForeignObjectRel]:

@@ -28,11 +28,14 @@ def get_certificate_file_name(certificate: Certificate) -> str:
     return f"{kind}-{format_certificate_code(certificate.code)}.pdf"
 
 
-def render_certificate(certificate: Certificate) -> bytes:
+def render_certificate(certificate: Certificate, replacement: str = "") -> bytes:
     """Render a certificate from the content frozen when it was issued.
 
     The provider's current signatory and stamp are printed. If the signatory has changed since, the document
     is a duplicate dated today.
+
+    Args:
+        replacement: The sentence that names the version that this one corrects.
     """
     content = certificate.content
     code = format_certificate_code(certificate.code)
@@ -58,6 +61,7 @@ def render_certificate(certificate: Certificate) -> bytes:
         "has_stamp": bool(provider.stamp),
         "issued_on": french_date(certificate.issued_at),
         "duplicated_on": french_date(today()) if is_duplicate else "",
+        "replacement": replacement or content.get("replacement", ""),
         "code": code,
         "address": check_url,
         "qr": qr_code_svg(check_url),

@@ -6,7 +6,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from cms.documents.kinds import IssuedKind, declare_issued, has_permission
-from cms.documents.services import get_current_version, read_document
+from cms.documents.services import describe_replacement, get_current_version, read_document
 from training.registration.certificate_files import render_certificate
 from training.registration.models import Certificate
 
@@ -44,11 +44,16 @@ def get_certificate_kind(certificate: Certificate) -> IssuedKind:
     return CERTIFICATE if is_signed else UNSIGNED_CERTIFICATE
 
 
+def render_next_version(certificate: Certificate) -> bytes:
+    former = get_current_version(get_certificate_kind(certificate), certificate)
+    return render_certificate(certificate, describe_replacement(former))
+
+
 def certificate_pdf(certificate: Certificate) -> bytes:
     """Return the PDF of a valid certificate, as it was issued.
 
     Once staff have verified the holder's name, it is the next version, which the worker is about to store.
     """
     if certificate.content.get("declared", False) and not certificate.has_self_declared_name:
-        return render_certificate(certificate)
+        return render_next_version(certificate)
     return read_document(get_certificate_kind(certificate), certificate)

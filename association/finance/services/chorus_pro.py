@@ -18,7 +18,6 @@ from association.finance.journal.models import FinancialYear, JournalLine
 from association.finance.journal.posting import get_customer_code
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.rules import MAX_ORDER_NUMBER_LENGTH
-from association.finance.services.files import store_invoice_pdf
 from association.finance.services.invoices import Customer, lock_invoices
 from association.organisations.models import Organisation
 from association.organisations.services.contacts import set_billing_email
@@ -26,7 +25,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
-from cms.documents.services import add_version
+from cms.documents.services import add_version, describe_replacement, store_document
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -276,9 +275,9 @@ def _replace_references(invoice: Invoice, references: Mapping[str, str], user: U
     if seller != invoice.seller:
         changes["seller_siret"] = ["", seller["siret"]]
     if changes:
-        store_invoice_pdf(invoice=invoice)
+        former = store_document(kind=INVOICE, record=invoice)
         Invoice.objects.filter(pk=invoice.pk).update(seller=seller, **references)
-        content = render_invoice(Invoice.objects.get(pk=invoice.pk))
+        content = render_invoice(Invoice.objects.get(pk=invoice.pk), replacement=describe_replacement(former))
         add_version(kind=INVOICE, record=invoice, content=content, reason="Références corrigées")
         audit.record(invoice, "finance.chorus_pro", user=user, changes=changes)
 

@@ -13,7 +13,7 @@ def blank_invoices(monkeypatch):
     """Give each rendering of an invoice a few bytes of its own, where the PDF is not the subject."""
     ranks = count()
 
-    def render(invoice, variant=None):
+    def render(invoice, variant=None, replacement=""):
         return b"%%PDF-%d" % next(ranks)
 
     monkeypatch.setitem(vars(INVOICE), "render", render)

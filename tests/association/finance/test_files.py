@@ -109,6 +109,7 @@ def test_corrected_references_make_a_new_file_and_keep_the_former(hospital):
     former, current = invoice.issued_documents.all()
     assert former.read() == sent
     assert current.read() == get_invoice_pdf(invoice) and "EJ-42" in parse_pdf(current.read()).words
+    assert "remplace la version 1" in parse_pdf(current.read()).words
 
 
 def test_receipt_stays_as_it_was_given_and_a_cancellation_is_a_version_that_names_it(hospital):

@@ -21,9 +21,8 @@ from training.catalogue.timetable import count_hours, get_attended_timetable
 from training.charter.rules.checksum import compute_checksum
 from training.registration.certificate_files import (
     get_certificate_file_name,
-    render_certificate,
 )
-from training.registration.document_kinds import certificate_pdf, get_certificate_kind
+from training.registration.document_kinds import certificate_pdf, get_certificate_kind, render_next_version
 from training.registration.models import Certificate, Registration, SignUpRequest
 from training.registration.rules import certificate_codes
 from training.registration.services.notifications import send_registration_email
@@ -135,7 +134,7 @@ def record_verified_names() -> None:
             add_version(
                 kind=get_certificate_kind(certificate),
                 record=certificate,
-                content=render_certificate(certificate),
+                content=render_next_version(certificate),
                 reason="Nom vérifié",
             )
 

@@ -2,11 +2,13 @@
 
 import pytest
 
+from association.membership.document_kinds import CERTIFICATE
 from association.organisations.models import Organisation
 from association.organisations.services.deletion import delete_unused_organisation
 from cms.backoffice.models import DeletedRecord
 from cms.backoffice.trash.services import restore
 from cms.core.errors import BusinessRuleError
+from cms.documents.services import add_version
 from tests.association.row_factories import create_site
 from tests.effects import record_effects
 from tests.factories import OrganisationFactory
@@ -25,3 +27,10 @@ def test_only_an_unused_organisation_goes_to_the_trash():
     assert (effects.actions, effects.emails) == (["wagtail.delete"], [])
     restore(record=DeletedRecord.objects.get(), user=None)
     assert Organisation.objects.filter(display_name="Total").exists()
+
+
+def test_organisation_that_was_given_a_document_is_in_use():
+    clinic = OrganisationFactory()
+    add_version(kind=CERTIFICATE, record=clinic, content=b"%PDF")
+    with pytest.raises(BusinessRuleError, match="date de fermeture"):
+        delete_unused_organisation(organisation=clinic, user=None)
