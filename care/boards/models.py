@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import date, timedelta
+from datetime import date
 from typing import Any, ClassVar
 
 from django.core.validators import MaxValueValidator
@@ -19,7 +19,7 @@ from care.boards.rules.schedule import TEXT_SCHEDULE_SUFFIX, clean_schedule
 from care.boards.rules.sites import Dedication
 from care.entries.models.entries import Entry, optional_date_field
 from cms.core.cleaners import MAX_URL_LENGTH
-from cms.core.dated import today
+from cms.core.dated import ExclusiveEndMixin, today
 from cms.core.fields import CleanedField
 from cms.core.french import french_date
 
@@ -216,7 +216,7 @@ class TumorBoard(Entry):
         return {name: message for name, message in errors.items() if message}
 
 
-class FormerValue(models.Model):
+class FormerValue(ExclusiveEndMixin, models.Model):
     """What a board was before a change. Its activity before `end_on` is classified by it.
 
     A suspension starts on `start_on`. The other values hold since the previous one of the same field.
@@ -245,10 +245,6 @@ class FormerValue(models.Model):
 
     def __str__(self) -> str:
         return f"{self.get_field_display()} : {self.value_display}, jusqu’au {french_date(self.last_day)}"
-
-    @property
-    def last_day(self) -> date:
-        return self.end_on - timedelta(days=1)
 
     @property
     def value_display(self) -> str:

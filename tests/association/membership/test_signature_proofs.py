@@ -6,10 +6,12 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from association.membership.documents import render_signature_proof
 from association.membership.joining.services import signing
 from association.membership.models import OnlineSignature
 from association.membership.representatives.services import representatives
 from association.membership.services import memberships
+from association.organisations.models import Organisation
 from tests import factories
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.documents.pdf_parser import parse_pdf
@@ -84,12 +86,19 @@ def test_signatory_reads_proof_from_mon_espace(anne, membership, online):
     assert_proof_is_complete(anne.get(url), online)
 
 
-def test_proof_mentions_signed_in_account_and_manual_copy(anne, online):
+def test_proof_keeps_the_name_that_the_member_had_when_it_signed(anne, online):
+    url = reverse("espace_signature_proof", args=[online.pk])
+    given = anne.get(url).content
+    Organisation.objects.update(display_name="Clinique rachetée")
+    assert anne.get(url).content == given
+
+
+def test_proof_mentions_signed_in_account_and_manual_copy(online):
     online.user = factories.UserFactory(first_name="Anne", last_name="Relais")
     online.save()
     online.signature.scan = "signatures/essai.pdf"
     online.signature.save()
-    pdf = parse_pdf(anne.get(reverse("espace_signature_proof", args=[online.pk])).content)
+    pdf = parse_pdf(render_signature_proof(online))
     assert f"Compte connecté : {online.user}" in pdf.words
     assert "versé au dossier" in pdf.words
 

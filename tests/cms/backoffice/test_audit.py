@@ -122,8 +122,8 @@ def test_interest_declaration_access_log_requires_permission(create_staff_user, 
     assert "Déclaration d’intérêts consultée" not in history.text
 
 
-#: Apps whose tables hold computed data that nobody edits.
-WITHOUT_RECORDS = {"full_export", "jobs", "links", "search"}
+#: Apps whose tables hold computed data or files that nobody edits.
+WITHOUT_RECORDS = {"documents", "full_export", "jobs", "links", "search"}
 
 
 def test_project_models_other_than_pages_use_the_audit_log():

@@ -424,7 +424,9 @@ def create_group_workspace():
         group, factories.create_person(last_name=f"{CANARY} animatrice"), "lead"
     )
     group.join_requests.create(last_name="Volontaire", email="volontaire@exemple.invalid", state="pending")
-    meeting = factories.create_group_meeting(group, title=f"{CANARY} réunion", minutes_version=2)
+    meeting = factories.create_group_meeting(group, title=f"{CANARY} réunion")
+    meeting.minutes_version = 2
+    meeting.save()
     for _ in range(2):
         add_version(kind=GROUP_MINUTES, record=meeting, content=b"%PDF-1.4 " + CANARY.encode())
     document = group.documents.create(title=f"{CANARY} document")

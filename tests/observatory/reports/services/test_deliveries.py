@@ -4,11 +4,12 @@ from datetime import timedelta
 from types import SimpleNamespace
 
 import pytest
-from django.core.files.base import ContentFile
 
 from association.organisations.models import Organisation
 from cms.core.errors import BusinessRuleError
+from cms.documents.services import add_version
 from cms.mail.models import Message
+from observatory.document_kinds import EDITION
 from observatory.models import Edition, EditionDelivery, ObservatoryPage
 from observatory.reports.services import deliveries
 from tests.care.factories import LONG_AGO, days_from_today
@@ -34,10 +35,11 @@ def edition(members):
 
 
 def create_edition(year, number=1):
-    return Edition.objects.create(
-        kind="rapport", year=year, number=number, content={}, published_on=LONG_AGO,
-        file=ContentFile(b"%PDF rapport", "rapport.pdf"),
-    )  # fmt: skip
+    edition = Edition.objects.create(
+        kind="rapport", year=year, number=number, content={}, published_on=LONG_AGO
+    )
+    add_version(kind=EDITION, record=edition, content=b"%PDF rapport")
+    return edition
 
 
 def send(edition, members=True, authorities=()):
