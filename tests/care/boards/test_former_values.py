@@ -10,7 +10,7 @@ from django.db.migrations.loader import MigrationLoader
 
 from association.merging.models import Merge
 from association.organisations.models import Organisation
-from care.boards.services.former_values import forget_former_values
+from care.boards.services.former_values import forget_former_values, keep_former_values
 from care.entries.services import batches
 from care.entries.services.changes import propose
 from care.models import FormerValue, TumorBoard, ValidationBatch
@@ -50,6 +50,15 @@ def test_values_are_kept_until_the_day_of_the_authoritys_answer():
         ("sites", "Sénologie", answered_on),
         ("organisation", "Hôpital Nord", answered_on),
     ]
+
+
+def test_only_a_value_that_changes_is_kept():
+    board = create_entry(organisation=create_facility("Hôpital Nord"), sites=["senologie"])
+    values = {"sites": get_tumour_site_ids("senologie"), "organisation": create_facility().pk}
+    with record_effects() as effects:
+        keep_former_values(board, values, days_from_today(0))
+    assert list_former_values() == [("organisation", "Hôpital Nord", days_from_today(0))]
+    assert (effects.actions, effects.emails) == ([], [])
 
 
 def test_draft_keeps_only_the_value_under_which_it_had_activity():

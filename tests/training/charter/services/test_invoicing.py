@@ -226,6 +226,16 @@ def test_unsigned_line_gift_in_kind_and_seats_are_not_invoiced(stand):
     assert not Invoice.objects.exists()
 
 
+def test_amount_noted_for_an_expiring_invoice_is_not_added_to_its_payments(stand):
+    invoice = invoicing.invoice_line(line=stand)
+    pay(invoice, amount=1500)
+    before = read_register()
+    invoicing.keep_received_amounts([invoice.pk])
+    stand.charter.refresh_from_db()
+    assert stand.charter.received == {str(stand.reference): "1500.00"}
+    assert read_register()[1] == before[1] == 1500
+
+
 def test_register_keeps_what_was_received_when_the_invoice_expires(stand):
     pay(invoicing.invoice_line(line=stand), amount=1500)
     delete_invoices(Invoice.objects.all())
