@@ -225,7 +225,7 @@ def test_closing_approves_the_minutes_and_a_corrected_count_follows_until_they_a
 
 
 def test_pending_file_is_issued_once(board):
-    held = create_drafted_meeting(board)
+    held = create_drafted_meeting(board.body)
     for _ in range(2):
         minutes_approval.issue_minutes(held)
     assert [row.read() for row in held.issued_documents.all()] == [b"%PDF-1.7 drafted"]
