@@ -172,7 +172,7 @@ class Candidate:
         amount: The euros outstanding on the invoice, or the amount of the payment.
         on: The day the invoice was issued, or the payment received.
         names: The names of the customer, the usual one first.
-        invoice_numbers: The invoice's number, or those of the invoices that the payment settles.
+        invoice_numbers: Those of the invoice and of what it took over, or of what the payment settles.
         means: A value of `Payment.Means`, by the bank's label or else as entered. It may be empty.
         label: For a debit, how the bank worded the money received. It is empty if no statement had it.
         returned_on: The day the bank took the payment back, if it did.
@@ -290,7 +290,7 @@ def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
     named = tuple(item for item in unpaid if item.is_named_in(words))
     guessed = _guess_numbers(line, words, payments, unpaid)
     numbers = find_invoice_numbers(line.label) | guessed
-    quoted = tuple(item for item in invoices if item.number in numbers)
+    quoted = tuple(item for item in invoices if item.invoice_numbers & numbers)
     if numbers:
         entered = [payment for payment in payments if payment.invoice_numbers & numbers]
     else:
@@ -344,7 +344,7 @@ def _guess_numbers(
     if not meant:
         return set()
     numbers = find_invoice_numbers(line.label)
-    quoted = [item for item in unpaid if item.number in numbers]
+    quoted = [item for item in unpaid if item.invoice_numbers & numbers]
     named = {item.customer for item in payments + unpaid if item.is_named_in(words)}
     if named and named.isdisjoint(item.customer for item in meant + quoted):
         return set()

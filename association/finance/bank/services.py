@@ -32,25 +32,34 @@ CHANGED_MESSAGE = "Une facture ou un paiement choisi vient de changer : vérifi
 
 
 def get_candidates(lines: Sequence[BankLine]) -> list[Candidate]:
-    """Return what these credits may match: unpaid or quoted invoices, and payments without a credit."""
+    """Return what these credits may match: unpaid or quoted invoices, and payments without a credit.
+
+    A quoted invoice whose balance was transferred gives way to the one that took it over, if that is unpaid.
+    """
     if not lines:
         return []
     numbers = {number for line in lines for number in rules.find_invoice_numbers(line.label)}
     invoices = Invoice.objects.with_balance().filter(Q(outstanding_sum__gt=0) | Q(number__in=numbers))
     first_day = min(line.booked_on for line in lines) - timedelta(days=rules.MAX_PAYMENT_GAP_DAYS)
+    rows = list(invoices.select_related("organisation").order_by("customer_name", "due_on", "pk"))
+    earlier: dict[int | None, list[Invoice]] = {row.pk: [] for row in rows if row.outstanding}
+    for row in list(rows):
+        if row.transferred_to_id in earlier and not row.outstanding:
+            earlier[row.transferred_to_id].append(row)
+            rows.remove(row)
     invoice_candidates = [
         Candidate(
             pk=row.pk,
             number=row.number,
             amount=row.outstanding,
             on=row.issued_on,
-            names=_get_names(row),
-            invoice_numbers=frozenset([row.number]),
+            names=tuple(name for call in (row, *earlier.get(row.pk, ())) for name in _get_names(call)),
+            invoice_numbers=frozenset(call.number for call in (row, *earlier.get(row.pk, ()))),
             subject=row.subject,
             order_number=row.order_number,
             customer_key=row.customer_key,
         )
-        for row in invoices.select_related("organisation").order_by("customer_name", "due_on", "pk")
+        for row in rows
     ]
     payments = _get_payments_without_credit().filter(received_on__gte=first_day)
     return invoice_candidates + _describe_payments(payments)
