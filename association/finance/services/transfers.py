@@ -35,6 +35,7 @@ def transfer_balance(
     """Cancel what is left to pay on an invoice, and return the new invoice that asks it of a customer.
 
     The payments stay on the first invoice. It points at the new one, and so do those that it had taken over.
+    If a payment of those has been returned since, their balance is transferred too.
 
     Args:
         reason: It is printed on the credit note.
@@ -42,17 +43,21 @@ def transfer_balance(
     Raises:
         BusinessRuleError: Nothing is outstanding.
     """
-    [invoice] = lock_invoices([invoice])
-    check_unpaid(invoice)
-    issue_credit_note(
-        invoice=invoice, amount=invoice.outstanding, reason=reason, send=sends_credit_note, user=user
-    )
-    description = f"Solde dû par « {invoice.customer_name} » ({invoice.name_for_customer})"
+    invoices = lock_invoices([invoice, *invoice.earlier_invoices.all()])
+    check_unpaid(max(invoices, key=lambda row: row.outstanding))
+    lines = []
+    for row in invoices:
+        if row.outstanding:
+            issue_credit_note(
+                invoice=row, amount=row.outstanding, reason=reason, send=sends_credit_note, user=user
+            )
+            description = f"Solde dû par « {row.customer_name} » ({row.name_for_customer})"
+            lines.append(InvoiceLine(label=subject, description=description, total=row.outstanding))
     successor = issue_invoice(
         customer=customer,
         source=invoice.source,
         subject=subject,
-        lines=[InvoiceLine(label=subject, description=description, total=invoice.outstanding)],
+        lines=lines,
         vat_regime=invoice.vat_regime,
         due_on=due_on,
         income_year=invoice.income_year,

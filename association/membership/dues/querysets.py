@@ -58,10 +58,12 @@ class DueQuerySet(BaseQuerySet):
         return self.filter(is_owed, invoice=None, amount__gt=F("reduction"))
 
     def to_transfer(self) -> DueQuerySet[WithAnnotations[Due, DueBalance]]:
-        """Return the unpaid dues that are still in the name of a member that was absorbed."""
+        """Return the dues that an absorbed member still owes: not transferred, or returned unpaid since."""
         absorbed = self.filter(membership__merged_into__isnull=False, membership__ended_on__lte=today())
-        own = absorbed.filter(Q(invoice=None) | Q(invoice__organisation=F("membership__organisation")))
-        return own.with_balance().filter(outstanding_sum__gt=Decimal(0))
+        is_own = Q(invoice=None) | Q(invoice__organisation=F("membership__organisation"))
+        returned = Invoice.objects.exclude(transferred_to=None).unpaid().order_by()
+        dues = absorbed.filter(is_own | Q(invoice__in=returned.values("transferred_to")))
+        return dues.with_balance().filter(outstanding_sum__gt=Decimal(0))
 
     def owed(self, on: date | None = None) -> DueQuerySet[WithAnnotations[Due, DueBalance]]:
         """Return the dues that, on that date, were called and had a balance to pay, late or not."""

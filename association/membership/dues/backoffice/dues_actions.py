@@ -158,11 +158,14 @@ class TransferDueView(DueTransitionView):
 
     def get_consequences(self) -> list[str]:
         due = self.object
+        into = due.transferred_to or due.membership.merged_into
         sentences = [
-            f"Le solde de {euros(due.outstanding)} est facturé à « {due.membership.merged_into} », "
+            f"Le solde de {euros(due.outstanding)} est facturé à « {into} », "
             "par e-mail si son adresse est connue."
         ]
-        if due.invoice_id:
+        if due.transferred_to:
+            sentences.append("Un avoir l’annule sur chaque appel qui reste dû, y compris le sien.")
+        elif due.invoice_id:
             sentences.append(f"Un avoir l’annule sur l’appel de « {due.membership} ».")
         return sentences
 

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from datetime import date
 from typing import TYPE_CHECKING
 
+from association.finance.models import Invoice
 from association.membership.dues import rules
 from association.membership.models import Due, DuesSettings
 from cms.core.dated import today
@@ -32,9 +33,9 @@ def get_voting_rights(
     """Return the VotingRight of several organisations, given and keyed by primary key, in two queries."""
     on = on or today()
     unpaid: dict[int, list[rules.UnpaidDue]] = {pk: [] for pk in organisations}
-    owed = Due.objects.owed(on).filter(invoice__organisation__in=unpaid)
-    rows = owed.values_list(
-        "invoice__organisation", "year", "outstanding_sum", "deadline", "has_assumed_deadline"
+    calls = Invoice.objects.filter(organisation__in=unpaid, due__isnull=False).unpaid(on)
+    rows = calls.values_list(
+        "organisation", "due__year", "outstanding_sum", "deadline", "due__has_assumed_deadline"
     )
     # Nobody loses a vote over dues that staff cannot see.
     if is_available(Due):

@@ -137,14 +137,19 @@ def transfer_due(*, due: Due, user: User | None = None) -> Due:
     check_transferable(due)
     check_can_invoice()
     due = _apply_credit(due, user)
-    if due.outstanding and due.membership.merged_into:
-        _transfer(due, due.membership.merged_into, user)
+    into = due.transferred_to or due.membership.merged_into
+    if due.outstanding and into:
+        _transfer(due, into, user)
     return due
 
 
 def check_transferable(due: Due) -> None:
     """Raise BusinessRuleError unless an absorbed member still owes a due. It needs `with_balance()`."""
-    if not due.membership.merged_into_id or due.transferred_to or not due.outstanding:
+    if due.invoice and due.transferred_to:
+        is_owed = Invoice.objects.filter(transferred_to=due.invoice).unpaid().exists()
+    else:
+        is_owed = bool(due.membership.merged_into_id and due.outstanding)
+    if not is_owed:
         raise BusinessRuleError(f"« {due} » n’est pas due par une organisation absorbée.")
 
 
@@ -152,9 +157,11 @@ def _transfer(due: Due, into: Organisation, user: User | None) -> None:
     """Invoice the balance of a locked due to the organisation that takes over the debt. The due follows."""
     subject = f"Cotisation {due.year} : solde repris de « {due.membership} »"
     customer = Customer.from_organisation(into)
+    if due.invoice is None and Account.of_dues().for_organisation(due.debtor).credit:
+        due = dues.lock_due(dues.call_due(due=due, user=user))  # Only its own call can take that credit.
+        if not due.outstanding:
+            return
     if due.invoice:
-        if not Invoice.objects.filter(pk=due.invoice.pk).unpaid().exists():
-            return  # The balance is that of an earlier call, whose payment was returned.
         reason = f"Solde facturé à « {into} » après la fusion"
         due.invoice = transfer_balance(
             invoice=due.invoice, customer=customer, subject=subject, reason=reason, user=user

@@ -6,9 +6,11 @@ from decimal import Decimal
 import pytest
 
 from association.finance.backoffice.closing import ClosingView
+from association.finance.bank.services import match_lines
 from association.finance.customer_accounts import Account
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.services.payments import cancel_payment
+from association.membership.dues.services.arrears import get_voting_right
 from association.membership.dues.services.dues import call_due, reduce_due, reissue_call
 from association.membership.dues.services.leaving import (
     get_unpaid_dues,
@@ -21,6 +23,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.finance.factories import pay, set_finance_settings
+from tests.association.finance.rows import create_line
 from tests.association.membership.dues_factories import create_rate, reload_due
 from tests.association.membership.rows import create_due, create_membership
 from tests.effects import record_effects
@@ -136,6 +139,38 @@ def test_transferred_due_follows_its_first_call_and_a_second_merger(member, call
     assert (reload_due(called).debtor, *get_sums(called)) == (last.organisation, 181, 81, 100)
     cancel_payment(payment=payment, reason="Chèque impayé")
     assert get_sums(called) == (181, 16, Account.of_dues().owed) == (181, 16, 165)
+
+
+@pytest.mark.parametrize("paid_by_absorber", [0, 300])
+def test_cheque_that_returns_after_the_merger_is_asked_of_the_absorber(member, called, paid_by_absorber):
+    cheque = pay(called.invoice, amount=65)
+    into = absorb(member).organisation
+    Membership.objects.filter(pk=member.pk).update(merged_into=into, ended_on=JULY)
+    if paid_by_absorber:
+        pay(reload_due(called).invoice)
+    cancel_payment(payment=cheque, reason="Chèque impayé")
+    right = get_voting_right(organisation=into, on=date(today().year + 1, 12, 31))
+    assert sum(due.outstanding for due in right.overdue) == 300 - paid_by_absorber
+    assert list(Due.objects.to_transfer()) == [called]
+    transfer_due(due=called)
+    unpaid = Invoice.objects.unpaid().get()
+    assert (unpaid.organisation, unpaid.due, list(Due.objects.to_transfer())) == (into, called, [])
+    assert get_sums(called) == (365, paid_by_absorber, unpaid.outstanding)
+
+
+def test_credit_of_an_absorbed_member_is_deducted_from_a_due_that_was_not_called(member, called):
+    pay(called.invoice, amount=400)
+    due = create_due(member, 365, 2024)
+    into = absorb(member).organisation
+    assert (get_sums(due), Account.of_dues().credit) == ((365, 35, 330), 0)
+    assert Account.of_dues().for_organisation(into).owed == 330
+
+
+def test_bank_transfer_that_quotes_the_first_call_settles_the_one_that_took_it_over(member, called):
+    absorb(member)
+    [match] = match_lines([create_line(365, f"VIR {member.organisation} {called.invoice.number}")])
+    [candidate] = match.suggestions[0]
+    assert (match.is_sure, candidate.pk) == (True, reload_due(called).invoice_id)
 
 
 def test_transferred_due_is_reduced_below_what_the_absorbed_member_paid(member, called):
