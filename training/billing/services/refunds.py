@@ -10,6 +10,7 @@ from django.db import transaction
 
 from association.finance.models import Invoice, InvoiceLine
 from association.finance.services.refunds import lock_refunded_invoice
+from cms.core.errors import BusinessRuleError
 from training.billing.models import Fee
 from training.billing.services.fees import credit_seats
 from training.registration.models import Registration
@@ -33,12 +34,16 @@ def cancel_refunded_seats(
         seen: The refund to explain, as the form showed it. See `check_unchanged()`.
 
     Raises:
-        BusinessRuleError: The refund is already explained, or the holder of a seat has checked in.
+        BusinessRuleError: The refund is already explained, no line is a seat, or a holder has checked in.
     """
     seats = Registration.objects.filter(invoiced_seats__line__in=[line.pk for line in lines]).order_by("pk")
     for session_id in {seat.session_id for seat in seats}:  # An invoice covers one session.
         lock_session(session_id)
     lock_refunded_invoice(invoice, seen)
+    if not seats:
+        raise BusinessRuleError(
+            "Ces lignes ne facturent aucune inscription : déduisez plutôt la somme du prix."
+        )
     for seat in seats.all():
         if seat.state in State.upcoming():
             cancel(registration=seat, reason=Registration.CancellationReason.STAFF, by_staff=True, user=user)

@@ -12,6 +12,7 @@ from association.finance.services.payments import record_forced_refund
 from association.finance.services.refunds import credit_refund, keep_refund_owed
 from cms.core.dated import today
 from cms.core.french import euros
+from tests.association.finance.factories import make_invoice, pay
 from tests.effects import record_effects
 from tests.training.rows import (
     create_line,
@@ -111,3 +112,10 @@ def test_pages_show_the_refund_and_only_staff_are_asked_anything(seats, admin_cl
     answer = {"outcome": "cancel", "lines": get_lines(seats[2])[0].pk, "seen": "100.00"}
     page = admin_client.post(url, answer, follow=True).text
     assert "Remboursé" in page and list_states(seats[2]) == ["cancelled"]
+
+
+def test_line_that_is_no_seat_cannot_be_cancelled(db):
+    stand = make_invoice(100)
+    record_forced_refund(payment=pay(stand), amount=Decimal(100), on=today())
+    with refused("aucune inscription"):
+        cancel_refunded_seats(invoice=stand, lines=list(stand.lines.all()))
