@@ -8,9 +8,11 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from django.utils import timezone
 
+from association.finance.services.income import move_income
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
+from training.billing.services.fees import get_session_invoices
 from training.catalogue.models import Course, CourseSession, SessionSlot, TrainingNeed
 from training.catalogue.rules import SessionStatus
 from training.charter.services.years import update_funding_year
@@ -94,6 +96,7 @@ def record_need(
 def update_session_dates(session: CourseSession) -> CourseSession:
     """Recompute a session's start and end from its saved half-days, then update what depends on them."""
     session = CourseSession.objects.select_for_update(of=("self",)).get(pk=session.pk)
+    former_year = timezone.localdate(session.starts_at).year if session.starts_at else None
     slots = session.slots.all()
     starts_at = min((slot.starts_at for slot in slots), default=None)
     ends_at = max((slot.ends_at for slot in slots), default=None)
@@ -102,6 +105,8 @@ def update_session_dates(session: CourseSession) -> CourseSession:
         session.ends_at = ends_at
         session.save(update_fields=["starts_at", "ends_at", "updated_at"])
     update_funding_year(session.course_id)
+    if starts_at and (year := timezone.localdate(starts_at).year) != former_year:
+        move_income(invoices=get_session_invoices(session), year=year)
     tickets.ensure_ticket_types(session)
     waiting_list.update(session)
     return session

@@ -8,9 +8,11 @@ from decimal import Decimal
 from zlib import crc32
 
 from django.db import transaction
+from django.db.models import Sum
 
 from association.finance.journal.models import FinancialYear, Journal, JournalEntry, JournalLine
 from association.finance.models import FinanceSettings, Invoice, NumberSeries, Payment, WriteOff
+from association.finance.querysets import round_sum
 from association.finance.rules import Series, Source, compute_vat
 from association.finance.services.numbering import take_number
 from cms.core.dated import today
@@ -113,11 +115,8 @@ def post_invoice(invoice: Invoice) -> None:
     """
     if not invoice.total:
         return
-    income_year = invoice.income_year
-    if invoice.corrected_invoice:
-        deferred = JournalLine.objects.filter(entry__reference=invoice.corrected_invoice.number)
-        transfer = deferred.filter(role="deferred_income", amount__gt=0).first()
-        income_year = transfer.entry.booked_on.year if transfer else None
+    original = invoice.corrected_invoice
+    income_year = get_booked_income_year(original) if original else invoice.income_year
     is_deferred = not invoice.is_imported and (income_year or 0) > get_booking_date(invoice.issued_on).year
     net = invoice.sign(invoice.total - invoice.vat)
     vat = invoice.sign(invoice.vat)
@@ -130,6 +129,25 @@ def post_invoice(invoice: Invoice) -> None:
     if income_year and is_deferred:
         lines = _lines({"deferred_income": net, invoice.source: -net})
         _post_for(invoice, Journal.OTHER, date(income_year, 1, 1), f"Produit de l’exercice {label}", lines)
+
+
+def get_booked_income_year(invoice: Invoice) -> int | None:
+    """Return the year in which the journal counts a document's income, or None if it counts none."""
+    lines = JournalLine.objects.filter(entry__reference=invoice.number, role=invoice.source)
+    sums = lines.values_list("entry__booked_on__year").annotate(sum=round_sum(Sum("amount"))).order_by()
+    return next((year for year, amount in sums if amount), None)
+
+
+def post_income_move(invoice: Invoice, from_year: int, to_year: int) -> None:
+    """Post that a document's income belongs to another open year. It goes through deferred income."""
+    net = invoice.sign(invoice.total - invoice.vat)
+    deferred = net if to_year > from_year else -net
+    first_year, last_year = sorted((from_year, to_year))
+    day = min(max(today(), date(first_year, 1, 1)), date(first_year, 12, 31))
+    label = f"Changement d’exercice {invoice}"
+    for on, amount in ((day, deferred), (date(last_year, 1, 1), -deferred)):
+        lines = _lines({invoice.source: amount, "deferred_income": -amount})
+        _post_for(invoice, Journal.OTHER, on, label, lines)
 
 
 def post_payment(payment: Payment, is_history: bool = False, cash_role: str = "bank") -> None:

@@ -4,14 +4,16 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
+from django.db.models import Sum
 from django.urls import reverse
 
 from association.finance.backoffice.actions import PaymentForm
 from association.finance.backoffice.closing import ClosingView
 from association.finance.journal import closing
 from association.finance.journal.models import FinancialYear, JournalEntry, JournalLine
-from association.finance.models import Payment
+from association.finance.models import Invoice, Payment
 from association.finance.services.chorus_pro import record_deposit, record_rejection
+from association.finance.services.income import move_income
 from association.finance.services.invoices import issue_credit_note, write_off
 from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
@@ -179,3 +181,29 @@ def test_accountant_closes_a_year_then_enters_a_forgotten_cheque(staff_client):
     client.post(reverse("finance_journal_new"), {"until": today()})
     batch = JournalEntry.objects.last().export_id
     assert "Paiement R" in client.get(reverse("finance_journal"), {"export": "fec", "batch": batch}).text
+
+
+def get_income_by_year():
+    lines = JournalLine.objects.filter(role__in=("training", "other", "dues"))
+    sums = lines.values_list("entry__booked_on__year").annotate(sum=Sum("amount")).order_by()
+    return {year - today().year: -amount for year, amount in sums if amount}
+
+
+@pytest.mark.parametrize("years", [(0, 1), (1, 0), (1, 2), (0, 2, 1), (0, 1, 0), (1, -1)])
+def test_income_follows_its_year_with_earlier_and_later_credit_notes(years):
+    first, *later = (today().year + count for count in years)
+    invoice = make_invoice(100, income_year=first)
+    issue_credit_note(invoice=invoice, amount=Decimal(10), reason="Geste", send=False)
+    for year in later:
+        move_income(invoices=[invoice], year=year)
+    issue_credit_note(invoice=invoice, amount=Decimal(20), reason="Geste", send=False)
+    assert get_income_by_year() == {max(years[-1], 0): 70}
+    sums = ClosingView(year=today().year).get_sums()
+    assert (sums["deferred"], sums["undeferred"]) == (euros(Decimal(70)) if years[-1] > 0 else "", "")
+
+
+def test_income_of_a_closed_year_stays_there():
+    invoice = make_invoice(100, on=date(YEAR, 11, 3), income_year=YEAR)
+    closing.close_year(year=YEAR)
+    move_income(invoices=[invoice], year=YEAR + 1)
+    assert (JournalEntry.objects.count(), Invoice.objects.get().income_year) == (1, YEAR)

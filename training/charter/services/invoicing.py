@@ -15,6 +15,7 @@ from django.db import transaction
 from association.finance.credits import get_past_payments
 from association.finance.models import FinanceSettings, Invoice, InvoiceLine
 from association.finance.rules import Source, VatRegime
+from association.finance.services.income import move_income
 from association.finance.services.invoices import (
     Customer,
     check_can_invoice,
@@ -219,7 +220,7 @@ def check_is_free_invoice(invoice: Invoice) -> None:
 
 @transaction.atomic
 def tie_invoice(*, invoice: Invoice, line: FundingLine, user: User | None = None) -> None:
-    """Make a signed line follow a free invoice, whatever its amount.
+    """Make a signed line follow a free invoice, whatever its amount. It becomes income of the line's year.
 
     Raises:
         BusinessRuleError: The line can have no invoice, or the invoice is not a free one or is already tied.
@@ -231,6 +232,7 @@ def tie_invoice(*, invoice: Invoice, line: FundingLine, user: User | None = None
     if FundingInvoice.objects.filter(invoice=invoice).exists():
         raise BusinessRuleError(f"« {invoice} » est déjà rattachée à un financement.")
     _tie(invoice, signed.line, "charter.tie_invoice", user)
+    move_income(invoices=[invoice], year=signed.line.charter.year)
 
 
 @transaction.atomic
@@ -247,6 +249,7 @@ def untie_invoice(*, invoice: Invoice, user: User | None = None) -> None:
         raise BusinessRuleError(f"« {invoice} » n’est rattachée à aucun financement.")
     signed = get_signed_line(tie.line)
     tie.delete()
+    move_income(invoices=[invoice], year=invoice.issued_on.year)
     _record(invoice, signed.line if signed else tie.line, "charter.untie_invoice", user)
 
 

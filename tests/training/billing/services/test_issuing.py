@@ -43,6 +43,7 @@ from training.billing.services.issuing import (
     record_acceptance_by_staff,
 )
 from training.billing.services.payers import get_session_payers
+from training.catalogue.services import update_session_dates
 
 
 def issue_to_first(session, kind, **options):
@@ -146,6 +147,15 @@ def test_session_of_a_later_year_is_income_of_that_year(event, years_ahead, role
     invoice = issue_for(create_seat(event, "Aubry", fee=EMPLOYER))
     lines = JournalLine.objects.filter(entry__booked_on=today(), amount__lt=0)
     assert (invoice.income_year, lines.get().role) == (starts_at.year, role)
+
+
+def test_income_follows_a_session_that_moves_to_another_year(event):
+    invoice = issue_for(create_seat(event, "Aubry", fee=EMPLOYER))
+    day = event.starts_on + relativedelta(years=1)
+    event.slots.update(day=day)
+    update_session_dates(event)
+    income = JournalLine.objects.filter(role="training", entry__booked_on__year=day.year)
+    assert (reload(invoice).income_year, income.get().amount) == (day.year, -invoice.net)
 
 
 def test_migration_gives_older_invoices_the_year_of_their_session(event):

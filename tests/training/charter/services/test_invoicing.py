@@ -4,6 +4,7 @@ from decimal import Decimal
 
 import pytest
 
+from association.finance.journal.models import JournalLine
 from association.finance.models import Invoice
 from association.finance.rules import Source
 from association.finance.services.deletion import delete_invoices
@@ -156,6 +157,16 @@ def test_payment_of_an_invoice_is_not_typed_by_hand(stand):
     with refused("sur la facture"):
         received.record_received_amounts(received={stand.reference: 2400}, **options)
     assert received.record_received_amounts(received={stand.reference: 2500}, **options).received_pending
+
+
+def test_tied_invoice_is_income_of_the_year_of_its_line(stand):
+    update(stand.charter, year=today().year + 1)
+    deferred = JournalLine.objects.filter(role="deferred_income", entry__booked_on=today())
+    invoice = issue_by_hand(2400)
+    invoicing.tie_invoice(invoice=invoice, line=stand)
+    assert sum(line.amount for line in deferred.all()) == -2400
+    invoicing.untie_invoice(invoice=invoice)
+    assert sum(line.amount for line in deferred.all()) == 0
 
 
 def test_free_invoice_is_tied_and_its_other_amount_shows(stand, manager):
