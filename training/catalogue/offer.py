@@ -11,16 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime
 from typing import NamedTuple
 
-from django.db.models import (
-    Count,
-    F,
-    FilteredRelation,
-    Prefetch,
-    Q,
-    QuerySet,
-    Subquery,
-    prefetch_related_objects,
-)
+from django.db.models import F, Prefetch, QuerySet, Subquery, prefetch_related_objects
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.dates import MONTHS
@@ -30,6 +21,7 @@ from cms.core.french import french_date
 from cms.site.pages.audiences import Audience
 from cms.site.pages.templatetags.figures import money
 from knowledge.facets import FacetedFilter
+from training.catalogue.availability import read_with_seats_left
 from training.catalogue.models.courses import Course
 from training.catalogue.models.sessions import CourseSession
 from training.catalogue.models.slots import SessionSlot
@@ -37,7 +29,7 @@ from training.catalogue.models.trainers import Trainer
 from training.catalogue.models.venues import Venue
 from training.catalogue.public_courses import SignedProgramme
 from training.catalogue.querysets import CourseQuerySet, build_is_cancelled
-from training.catalogue.rules import SessionStatus, SessionStatusInputs, get_session_status, places_left
+from training.catalogue.rules import SessionStatus, SessionStatusInputs, get_session_status
 from training.catalogue.timetable import (
     Sitting,
     build_timetable,
@@ -72,7 +64,7 @@ class ListedSession(NamedTuple):
     opens_at: datetime | None
     closes_at: datetime | None
     capacity: int | None
-    taken: int
+    places_left: int | None
     status: SessionStatus
     #: {code: name} of the departments where the session takes place.
     departments: dict[str, str]
@@ -86,10 +78,6 @@ class ListedSession(NamedTuple):
     @property
     def month(self) -> str:
         return f"{timezone.localdate(self.starts_at):%Y-%m}"
-
-    @property
-    def places_left(self) -> int | None:
-        return places_left(self.capacity, self.taken)
 
     @property
     def first_day(self):
@@ -128,30 +116,24 @@ class ListedSession(NamedTuple):
 
 
 SESSION_COLUMNS = (
-    "pk", "course", "starts_at", "ends_at", "modality", "registration_url", "cancellation_reason",
-    "opens_at", "closes_at", "capacity", "external_seats_taken", "cancelled_on", "department",
-    "department__name",
+    "course", "ends_at", "modality", "registration_url", "cancellation_reason", "opens_at", "closes_at",
+    "cancelled_on", "department", "department__name",
 )  # fmt: skip
 
 
 def get_listed_sessions(
     sessions: QuerySet[CourseSession], now: datetime, since: datetime | None = None
 ) -> Iterator[ListedSession]:
-    """Yield the sessions that end after `since` (by default `now`), in chronological order.
-
-    The seats held for guests who have yet to confirm count as taken, since the next visitor cannot get them.
-    """
-    holds = FilteredRelation("sign_up_requests", condition=Q(sign_up_requests__held_until__gt=now))
+    """Yield the sessions that end after `since` (by default `now`), in chronological order."""
     rows = sessions.filter(ends_at__gt=since or now).order_by("starts_at", "pk")
-    rows = rows.annotate(holds=holds, unavailable=F("registered_seats") + Count("holds", distinct=True))
-    for row in rows.values(*SESSION_COLUMNS, "unavailable"):
+    for row in read_with_seats_left(rows, now, *SESSION_COLUMNS):
         facts = SessionStatusInputs(
             starts_at=row["starts_at"],
             ends_at=row["ends_at"],
             opens_at=row["opens_at"],
             closes_at=row["closes_at"],
             capacity=row["capacity"],
-            taken=row["external_seats_taken"] + row["unavailable"],
+            seats_left=row["seats_left"],
             cancelled=row["cancelled_on"] is not None,
         )
         yield ListedSession(
@@ -165,7 +147,7 @@ def get_listed_sessions(
             opens_at=facts.opens_at,
             closes_at=facts.closes_at,
             capacity=facts.capacity,
-            taken=facts.taken,
+            places_left=facts.seats_left,
             status=get_session_status(facts, now),
             departments={row["department"]: row["department__name"]} if row["department"] else {},
             sittings=[],

@@ -136,7 +136,7 @@ class SessionStatusInputs:
     Attributes:
         closes_at: When registration closes (exclusive). None means when the session starts.
         capacity: The number of seats. None means unlimited.
-        taken: The number of seats taken.
+        seats_left: None means unlimited. Tickets may limit a session that has no capacity.
     """
 
     starts_at: datetime | None
@@ -144,7 +144,7 @@ class SessionStatusInputs:
     opens_at: datetime | None = None
     closes_at: datetime | None = None
     capacity: int | None = None
-    taken: int = 0
+    seats_left: int | None = None
     cancelled: bool = False
 
 
@@ -172,10 +172,10 @@ def get_session_status(facts: SessionStatusInputs, now: datetime) -> SessionStat
         return SessionStatus.CLOSED
     if facts.opens_at and now < facts.opens_at:
         return SessionStatus.OPENS_LATER
-    left = places_left(facts.capacity, facts.taken)
-    if facts.capacity is None or left is None:
+    left = facts.seats_left
+    if left is None:
         return SessionStatus.OPEN
     if left == 0:
         return SessionStatus.FULL
-    few_seats = max(MIN_FEW_SEATS_THRESHOLD, facts.capacity // FEW_SEATS_DIVISOR)
+    few_seats = max(MIN_FEW_SEATS_THRESHOLD, (facts.capacity or 0) // FEW_SEATS_DIVISOR)
     return SessionStatus.FEW_PLACES if left <= few_seats else SessionStatus.OPEN

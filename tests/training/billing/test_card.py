@@ -125,7 +125,7 @@ def test_paid_seat_needs_no_quote_and_is_to_refund_once_credited(helloasso, even
     assert sorted(payer.can_be_issued("quote") for payer in get_session_payers(event)) == [False, True]
     issue_credit_note(invoice=Invoice.objects.get(), reason="Geste commercial", amount=Decimal(30))
     amounts = SalesPart(event, admin_user).amounts
-    assert amounts == {"paid": 150, "invoiced": 0, "to_invoice": 180, "to_refund": 30}
+    assert amounts == {"paid": 150, "invoiced": 0, "to_invoice": 180, "expected": 0, "to_refund": 30}
 
 
 def test_unpaid_seat_goes_to_the_waiting_list_and_late_money_is_a_refund(helloasso, event):

@@ -25,7 +25,7 @@ from training.billing.models import Fee, InvoicedSeat
 from training.billing.seat_payments import SeatPayment, Stage, get_seat_payments
 from training.billing.services.card_credits import get_checkouts
 from training.billing.services.corrections import get_misdated_invoices
-from training.billing.services.fees import fees_to_invoice, get_outdated_invoice_lines, get_session_invoices
+from training.billing.services.fees import get_outdated_invoice_lines, get_session_invoices
 from training.billing.services.payers import UNKNOWN_PAYER_LABEL, get_session_payers
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.registration.rules.lifecycle import State
@@ -42,6 +42,7 @@ AMOUNT_PARTS = {
     "paid": ("Payé", Tone.SUCCESS),
     "invoiced": ("Facturé, à encaisser", Tone.INFO),
     "to_invoice": ("À facturer", Tone.WARNING),
+    "expected": ("À facturer après la formation", Tone.NEUTRAL),
     "to_refund": ("À rembourser", Tone.DANGER),
 }
 
@@ -114,27 +115,21 @@ class SalesPart(DetailPart):
 
     @cached_property
     def amounts(self) -> dict[str, Decimal]:
-        """The euros that are paid, invoiced and unpaid, not invoiced yet, and to refund."""
+        """The euros that are paid, invoiced and unpaid, to invoice now or later, and to refund."""
         if not self.payers and not self.invoices:
             return {}
         invoices = [invoice for invoice in self.invoices if not invoice.is_credit_note]
+        seats = get_seat_payments(self.record).values()
+        owed = [seat.amount for seat in seats if seat.stage == Stage.TO_INVOICE]
+        confirmed = [seat for seat in seats if seat.fee.registration.state == State.CONFIRMED]
+        expected = [seat.amount for seat in confirmed if seat.stage == Stage.EXPECTED]
         return {
             "paid": sum((invoice.paid for invoice in invoices), ZERO_EUROS),
             "invoiced": sum((invoice.outstanding for invoice in invoices), ZERO_EUROS),
-            "to_invoice": self._sum_to_invoice(),
+            "to_invoice": sum(owed, ZERO_EUROS),
+            "expected": sum(expected, ZERO_EUROS),
             "to_refund": self._sum_to_refund(invoices),
         }
-
-    def _sum_to_invoice(self) -> Decimal:
-        """Add up the seats that are owed, and the confirmed ones that are invoiced after the session."""
-        owed_ids = set(fees_to_invoice(self.record).values_list("pk", flat=True))
-        total = ZERO_EUROS
-        for payer in self.payers:
-            for fee in payer.fees:
-                is_due_later = not fee.is_flat and fee.registration.state == State.CONFIRMED
-                if is_due_later or fee.pk in owed_ids:
-                    total += fee.amount_due
-        return total
 
     def _sum_to_refund(self, invoices: list[Invoice]) -> Decimal:
         """Add up the credit of the customers, up to what they were credited or overpaid by card here."""
@@ -160,8 +155,9 @@ class SalesPart(DetailPart):
         parts = [
             BarPart(label, euros(self.amounts[name]), int(self.amounts[name] * 100), tone=tone)
             for name, (label, tone) in AMOUNT_PARTS.items()
+            if name != "expected" or self.amounts[name]
         ]
-        sales = self.amounts["paid"] + self.amounts["invoiced"] + self.amounts["to_invoice"]
+        sales = sum((amount for name, amount in self.amounts.items() if name != "to_refund"), ZERO_EUROS)
         bar = SummaryBar(f"Places vendues : {euros(sales)}", parts)
         tables = DeferredSections(BILLING_TAB, self._build_tables)
         return [BarsSection("Paiements", [bar]), tables]

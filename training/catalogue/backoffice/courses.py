@@ -22,6 +22,7 @@ from cms.core.french import french_date
 from cms.site.pages.models import Theme
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from training.billing.backoffice.detail_sections import PricePart
+from training.catalogue.availability import get_statuses
 from training.catalogue.backoffice.cited_speakers import get_cited_speaker_notices
 from training.catalogue.backoffice.detail_parts import BUTTON_DEFAULTS, DetailPartsMixin
 from training.catalogue.backoffice.event_scope import (
@@ -163,10 +164,12 @@ class BaseCourseInspectView(RecordInspectView):
         ]
 
     def sessions(self) -> TableSection:
+        sessions = self.object.sessions.order_by("-starts_at")[:20]
+        statuses = get_statuses(sessions)
         rows = [
             [link_to_record(session, session.when), session.city or session.get_modality_display(),
-             render_session_status(session), session.seats_display]
-            for session in self.object.sessions.order_by("-starts_at")[:20]
+             render_session_status(statuses[session.pk]), session.seats_display]
+            for session in sessions
         ]  # fmt: skip
         headings = ["Date", "Lieu", "Statut", "Places"]
         return TableSection("Sessions", headings, rows, "Aucune session pour l’instant.", tab="Sessions")

@@ -6,6 +6,7 @@ from django.utils.html import strip_tags
 from cms.backoffice import reports
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.views.inspection import TableSection
+from training.catalogue.availability import get_statuses
 from training.catalogue.backoffice.session_status import render_session_status
 from training.catalogue.models import Course, CourseSession
 
@@ -17,11 +18,15 @@ def get_event_rows() -> list[list]:
     sessions = CourseSession.objects.filter(course__kind=Course.Kind.EVENT).select_related("course")
     online = set(Course.objects.online().values_list("pk", flat=True))
     with_page = set(Course.objects.with_page().values_list("pk", flat=True))
+    sessions = sessions.order_by(F("starts_at").desc(nulls_first=True), "pk")
+    statuses = get_statuses(sessions)
     rows = []
-    for session in sessions.order_by(F("starts_at").desc(nulls_first=True), "pk"):
+    for session in sessions:
         shown = with_page if session.has_ended() else online
-        is_online = session.course_id in shown
-        status = render_session_status(session) if is_online else status_tag("Pas en ligne", Tone.NEUTRAL)
+        if session.course_id in shown:
+            status = render_session_status(statuses[session.pk])
+        else:
+            status = status_tag("Pas en ligne", Tone.NEUTRAL)
         audience = session.course.get_audience_display()
         rows.append([session, session.when, audience, session.seats_display, status])
     return rows

@@ -1,7 +1,6 @@
 """The colour of a session's status, in lists and in the tables of detail pages."""
 
 from cms.backoffice.display import Tone, status_tag
-from training.catalogue.models import CourseSession
 from training.catalogue.rules import SessionStatus
 
 STATUS_TONES = {
@@ -15,6 +14,5 @@ STATUS_TONES = {
 }
 
 
-def render_session_status(session: CourseSession) -> str:
-    status = session.status()
+def render_session_status(status: SessionStatus) -> str:
     return status_tag(status.label, STATUS_TONES.get(status, Tone.NEUTRAL))

@@ -11,6 +11,7 @@ from cms.backoffice.steps import Step
 from cms.backoffice.views.inspection import ActionButton
 from cms.core.french import euros, format_count, french_date
 from training.billing.backoffice.detail_sections import SalesPart
+from training.catalogue.availability import get_status
 from training.catalogue.models import CourseSession
 from training.catalogue.rules import SessionStatus
 from training.catalogue.timetable import format_sitting_days
@@ -99,7 +100,7 @@ class SessionSteps:
 
     def sign_ups(self) -> Step:
         session = self.session
-        status = session.status()
+        status = get_status(session)
         label = SIGN_UP_LABELS.get(status, status.label)
         detail = format_count(session.taken, "inscrit") if session.taken else label
         if not (session.course.is_online or session.taken):
@@ -137,8 +138,8 @@ class SessionSteps:
             return None
         action = self.get_action("billingdocument:session")
         amounts = self.sales.amounts
-        if amounts["to_invoice"]:
-            detail = f"{euros(amounts['to_invoice'])} à facturer"
+        if left := amounts["to_invoice"] + amounts["expected"]:
+            detail = f"{euros(left)} à facturer"
             return Step("Factures", detail, False, action, can_wait=not self.is_over)
         detail = f"{euros(amounts['invoiced'])} à encaisser" if amounts["invoiced"] else "À jour"
         return Step("Factures", detail, True, action)

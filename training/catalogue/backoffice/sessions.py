@@ -1,5 +1,6 @@
 """The back-office list, detail page and actions of sessions (« Sessions »)."""
 
+from collections.abc import Iterable, Iterator
 from typing import Any, TypeVar
 
 import django_filters
@@ -28,10 +29,13 @@ from cms.backoffice.views.inspection import (
     TableSection,
     get_transition_buttons,
 )
+from cms.backoffice.views.listing import RecordIndexView
+from cms.backoffice.views.tables import RecordTable
 from cms.core.french import format_count, format_hours, french_date, french_time
 from training.billing.backoffice.detail_sections import PricePart, SalesPart
 from training.catalogue import services
 from training.catalogue.agenda_source import get_catalogue_url
+from training.catalogue.availability import get_status, get_statuses
 from training.catalogue.backoffice.cited_speakers import get_cited_speaker_notices
 from training.catalogue.backoffice.course_chooser import CreateForCourseView
 from training.catalogue.backoffice.courses import courses, get_guideline_notices
@@ -146,7 +150,7 @@ class BaseSessionInspectView(RecordInspectView):
     def get_summary(self):
         session = self.object
         return " · ".join(
-            [session.status().label, format_session_towns(session), f"Places : {session.seats_display}"]
+            [get_status(session).label, format_session_towns(session), f"Places : {session.seats_display}"]
         )
 
     def get_notices(self):
@@ -398,8 +402,21 @@ class SessionInspectView(DetailPartsMixin, BaseSessionInspectView):
         ).build()
 
 
-def status_label(session: CourseSession) -> str:
-    return session.status().label
+class SessionIndexView(RecordIndexView):
+    """The list of sessions. It sets `shown_status` on all its rows at once."""
+
+    def get_table(self, object_list: Iterable[Any]) -> RecordTable:
+        return super().get_table(self._add_statuses(object_list))
+
+    def export_rows(self, queryset: Iterable[Any]) -> Iterator[list]:
+        return super().export_rows(self._add_statuses(queryset))
+
+    def _add_statuses(self, rows: Iterable[Any]) -> list[Any]:
+        sessions = list(rows)
+        statuses = get_statuses(sessions)
+        for session in sessions:
+            session.shown_status = statuses[session.pk]
+        return sessions
 
 
 def format_session_towns(session: CourseSession) -> str:
@@ -465,6 +482,7 @@ class SessionViewSet(EventScopeViewSet):
     search_order = 45
     select_related = ("course", "department")
     ordering = ("rank", "starts_at", "pk")
+    index_view_class = SessionIndexView
     transitions = SESSION_ACTION_VIEWS
     extra_views = (("supports/<int:pk>/", MaterialsView, "materials"),)
     edit_handler = EDIT_HANDLER
@@ -473,7 +491,9 @@ class SessionViewSet(EventScopeViewSet):
         AbsoluteDateColumn("starts_at", label="Début", sort_key="starts_at"),
         Column("city", label="Lieu", accessor=format_session_towns, sort_key="city", classname="bo-wide"),
         Column("seats_display", label="Places"),
-        Column("status", label="Statut", accessor=render_session_status),
+        Column(
+            "status", label="Statut", accessor=lambda session: render_session_status(session.shown_status)
+        ),
     ]
     export = [
         ("Formation", "course"),
@@ -488,7 +508,7 @@ class SessionViewSet(EventScopeViewSet):
         ("Département", "department_id"),
         ("Places", "capacity"),
         ("Places réservées", "taken"),
-        ("Statut", status_label),
+        ("Statut", "shown_status.label"),
     ]
 
     def get_queryset(self, request):

@@ -193,12 +193,13 @@ class CourseSession(Venue, QuickClusterableModel):
             self.opens_at,
             self.closes_at,
             self.capacity,
-            self.taken,
+            self.places_left,
             self.cancelled_on is not None,
         )
 
     @property
     def places_left(self) -> int | None:
+        """The seats that staff can still give, whatever the ticket. See availability.py for visitors."""
         return places_left(self.capacity, self.taken)
 
     def has_started(self, now: datetime | None = None) -> bool:
@@ -210,7 +211,10 @@ class CourseSession(Venue, QuickClusterableModel):
         return self.ends_at is not None and self.ends_at <= timezone.now()
 
     def status(self, now: datetime | None = None) -> SessionStatus:
-        """Return the status at a given time, by default the current time."""
+        """Return the status at a given time, by default the current time.
+
+        It ignores the limits of tickets, so a screen shows `availability.get_status()` instead.
+        """
         return get_session_status(self.status_inputs, now or timezone.now())
 
     def get_backoffice_url(self) -> str:

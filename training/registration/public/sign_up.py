@@ -20,6 +20,7 @@ from cms.security import cookies
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 from cms.site.pages.sections.site_sections import require_section_access
 from training.catalogue.agenda_source import get_catalogue_url
+from training.catalogue.availability import count_available_seats
 from training.catalogue.models import CataloguePage, CourseSession
 from training.catalogue.rules import SessionStatus
 from training.registration.forms import build_sign_up_form, get_form_data
@@ -75,7 +76,7 @@ class SignUpPage(TemplateView):
             "session": self.session,
             "course_title": self.session.course.public_title(),
             "timetable": self.session.timetable,
-            "available_seats": lambda: seats.count_available_seats(self.session),
+            "available_seats": lambda: count_available_seats(self.session),
             "closed": CLOSED_SESSION_MESSAGES.get(self.session.status()),
         }
 

@@ -25,7 +25,9 @@ from cms.mail.services import AttachmentFile, has_reached_daily_limit, queue_ema
 from cms.ops.jobs.recovery import resumable
 from cms.reminders import get_due_reminder
 from training.billing.models import Fee
+from training.catalogue.availability import get_statuses
 from training.catalogue.models import Course, CourseSession
+from training.catalogue.rules import SessionStatus
 from training.catalogue.timetable import get_common_place
 from training.registration.models import Option, Registration, SignUpRequest
 from training.registration.rules.deadlines import compute_cancellation_deadline, has_missed_too_many_offers
@@ -235,6 +237,7 @@ def get_cancellation_deadline(registration: Registration) -> datetime | None:
 class AlternativeSession:
     session: CourseSession
     dates_display: str
+    is_full: bool
 
 
 def get_alternative_sessions(session: CourseSession) -> list[AlternativeSession]:
@@ -243,10 +246,11 @@ def get_alternative_sessions(session: CourseSession) -> list[AlternativeSession]
         CourseSession.objects.online().not_cancelled().filter(course=session.course_id).exclude(pk=session.pk)
     )
     upcoming = others.filter(starts_at__gt=timezone.now()).order_by("starts_at")
+    statuses = get_statuses(upcoming)
     alternatives = [
-        AlternativeSession(other, format_list(other.timetable.days))
+        AlternativeSession(other, format_list(other.timetable.days), statuses[other.pk] == SessionStatus.FULL)
         for other in upcoming
-        if other.status().accepts_registrations
+        if statuses[other.pk].accepts_registrations
     ]
     return alternatives[:MAX_ALTERNATIVE_SESSIONS]
 

@@ -14,8 +14,8 @@ from typing import TYPE_CHECKING, cast
 from django.utils import timezone
 
 from cms.core import audit
-from training.catalogue.models import CourseSession, TicketType
-from training.catalogue.rules import places_left
+from training.catalogue.availability import get_seats_on_sale
+from training.catalogue.models import CourseSession
 from training.registration.rules.lifecycle import State
 from training.registration.rules.seats import FreeSeats, compute_next_seat, get_first_free_seat
 
@@ -93,19 +93,6 @@ def allocate_late_seat(session: CourseSession, user: User | None = None) -> int:
     return get_next_seat(session) or add_seat(session, user=user)
 
 
-def get_usual_ticket_type(ticket_types: Collection[TicketType]) -> TicketType | None:
-    """Return the first on-site ticket that is open to everybody, or else the nearest to it."""
-    return min(
-        ticket_types,
-        key=lambda ticket_type: (
-            not ticket_type.is_public,
-            ticket_type.is_for_members,
-            ticket_type.is_remote,
-        ),
-        default=None,
-    )
-
-
 def count_free_seats(
     session: CourseSession, rows: Collection[RegistrationRow] | None = None, *, with_holds: bool = True
 ) -> FreeSeats:
@@ -115,13 +102,7 @@ def count_free_seats(
         rows: The result of get_active_registration_rows(), if the caller has already loaded it.
         with_holds: Whether the seats held for guests who have yet to confirm count as taken.
     """
-    ticket_types = session.get_ticket_types()
-    usual = get_usual_ticket_type(ticket_types)
-    free = FreeSeats(
-        total=places_left(session.capacity, session.external_seats_taken),
-        by_ticket={kind.pk: kind.capacity for kind in ticket_types if kind.capacity is not None},
-        usual_ticket=usual.pk if usual else None,
-    )
+    free = get_seats_on_sale(session)
     if free.total is None and not free.by_ticket:
         return free
     for row in get_active_registration_rows(session) if rows is None else rows:
@@ -154,18 +135,6 @@ def get_held_tickets(session: CourseSession) -> list[int | None]:
     """Return the ticket ID of each seat held for a guest who has yet to confirm."""
     holds = session.sign_up_requests.filter(held_until__gt=timezone.now())
     return list(holds.values_list("ticket_type", flat=True))
-
-
-def count_available_seats(session: CourseSession) -> int | None:
-    """Count the seats that new visitors can get, with any public ticket. None means unlimited."""
-    public = [kind for kind in session.get_ticket_types() if kind.is_public]
-    if public and all(kind.capacity is not None for kind in public):
-        free = count_open_seats(session)
-        tickets_left = sum(free.by_ticket.get(kind.pk, 0) for kind in public)
-        return tickets_left if free.total is None else min(tickets_left, free.total)
-    if session.capacity is None:
-        return None
-    return places_left(session.capacity, session.taken + len(get_held_tickets(session)))
 
 
 def update_count(session: CourseSession, rows: Collection[RegistrationRow] | None = None) -> None:

@@ -12,6 +12,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS
 from training.billing.models import Fee
 from training.billing.services.fees import correct_fee
+from training.catalogue.availability import get_usual_ticket_type
 from training.catalogue.models import CourseTrainer
 from training.registration.services import seats
 from training.registration.services.registering import check_open, get_employment_fields
@@ -36,7 +37,7 @@ def get_speaker_ticket_type(session: CourseSession) -> TicketType | None:
     """Return the free ticket that only staff give, or else the usual one."""
     ticket_types = session.get_ticket_types()
     invitations = [kind for kind in ticket_types if not (kind.is_public or kind.price)]
-    return seats.get_usual_ticket_type(invitations or ticket_types)
+    return get_usual_ticket_type(invitations or ticket_types)
 
 
 @transaction.atomic

@@ -12,6 +12,7 @@ from django.db import transaction
 
 from association.organisations.models import Organisation
 from cms.core.errors import BusinessRuleError
+from training.catalogue.availability import get_usual_ticket_type
 from training.catalogue.models import Course, CourseSession, TicketType
 from training.registration.models import Registration
 from training.registration.services import seats
@@ -32,7 +33,7 @@ def ensure_ticket_types(session: CourseSession) -> None:
     if not course.ticket_types.filter(is_remote=True).exists():
         course.ticket_types.filter(label__icontains="distanc").update(is_remote=True)
     existing = list(course.ticket_types.all())
-    usual = seats.get_usual_ticket_type([kind for kind in existing if kind.is_public])
+    usual = get_usual_ticket_type([kind for kind in existing if kind.is_public])
     for rank, (is_remote, label) in enumerate(USUAL_LABELS.items(), len(existing)):
         if not any(kind.is_remote == is_remote for kind in existing):
             TicketType.objects.create(
@@ -49,7 +50,7 @@ def count_tickets_taken(session: CourseSession) -> Counter[int]:
 
     A registration that is older than the course's tickets counts under the usual on-site ticket.
     """
-    usual = seats.get_usual_ticket_type(session.get_ticket_types())
+    usual = get_usual_ticket_type(session.get_ticket_types())
     if usual is None:
         return Counter()
     held = session.registrations.holding().values_list("ticket_type", flat=True).order_by()
@@ -58,7 +59,7 @@ def count_tickets_taken(session: CourseSession) -> Counter[int]:
 
 def get_counted_ticket_type(session: CourseSession, registration: Registration) -> TicketType | None:
     """Return the ticket under which a registration counts: its own, or else the usual one."""
-    return registration.ticket_type or seats.get_usual_ticket_type(session.get_ticket_types())
+    return registration.ticket_type or get_usual_ticket_type(session.get_ticket_types())
 
 
 def check_ticket_left(session: CourseSession, ticket_type: TicketType | None) -> None:
@@ -92,7 +93,7 @@ def is_member(organisation: Organisation | None) -> bool:
 
 def get_usual_capacity(session: CourseSession) -> int | None:
     """Return the lower of the limits of the session and of its usual ticket. None means unlimited."""
-    usual = seats.get_usual_ticket_type(session.get_ticket_types())
+    usual = get_usual_ticket_type(session.get_ticket_types())
     limits = (session.capacity, usual.capacity if usual else None)
     return min((limit for limit in limits if limit is not None), default=None)
 
@@ -115,7 +116,7 @@ def get_default_ticket_type(
     ticket_types: Collection[TicketType], organisation: Organisation | None
 ) -> TicketType | None:
     """Return the ticket of somebody who chose none: the usual one, or a cheaper one for members."""
-    usual = seats.get_usual_ticket_type(ticket_types)
+    usual = get_usual_ticket_type(ticket_types)
     if usual is None:
         return None
     cheaper = [

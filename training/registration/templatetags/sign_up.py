@@ -22,6 +22,7 @@ from training.billing.services.card import (
     get_purchase_invoices,
 )
 from training.billing.services.fees import fees_to_invoice, get_order_fees
+from training.catalogue.availability import count_available_seats
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.offer import OfferedCourse
 from training.catalogue.programme import ProgrammeDay, build_programme
@@ -31,7 +32,6 @@ from training.registration.models import Option, Registration, SignUpRequest
 from training.registration.rules.deadlines import compute_cancellation_deadline
 from training.registration.services.cancelling import can_cancel_online
 from training.registration.services.replacing import can_be_replaced_without_staff
-from training.registration.services.seats import count_available_seats
 from training.registration.services.terms import get_offered_options, get_sign_up_terms, get_workshops
 
 register = template.Library()

@@ -14,7 +14,7 @@ from tests.association.finance.factories import pay
 from tests.effects import record_effects
 from tests.training.factories import create_session
 from tests.training.rows import EMPLOYER, FUND, HERSELF, create_seat, issue_for, list_queued, reload
-from training.billing.backoffice.detail_sections import get_billing_statuses
+from training.billing.backoffice.detail_sections import SalesPart, get_billing_statuses
 from training.billing.services.door import collect_payment, get_payment_statuses
 from training.registration.models import Registration
 
@@ -99,3 +99,18 @@ def test_desk_and_lists_agree_on_a_waived_training_and_on_seats_invoiced_elsewhe
     lesson.signed_documents.create(kind="invoices")
     on_paper = create_seat(lesson, "OnPaper", "attended", fee=EMPLOYER)
     assert get_billing_statuses(lesson)[on_paper.pk] == f"{euros(100)}, facturé hors du site"
+
+
+def test_session_has_to_invoice_only_what_can_be_issued(lesson, admin_user):
+    def get_amounts():
+        amounts = SalesPart(reload(lesson), admin_user).amounts
+        return amounts["invoiced"], amounts["to_invoice"], amounts["expected"]
+
+    seat = create_seat(lesson, "Aubry", "attended", fee=HERSELF)
+    create_seat(lesson, "Blanc", fee=HERSELF)
+    assert get_amounts() == (0, 100, 100)
+    issue_for(seat)
+    Registration.objects.filter(pk=seat.pk).update(state="confirmed")
+    assert get_amounts() == (100, 0, 100), "reopening attendance does not count a seat twice"
+    lesson.signed_documents.create(kind="invoices")
+    assert get_amounts() == (100, 0, 0)

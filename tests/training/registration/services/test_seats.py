@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from functools import partial
 
 import pytest
+from django.utils import timezone
 
 from association.organisations.models import Department
 from association.people.models import Person
@@ -11,6 +12,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.effects import record_effects
+from tests.queries import CapturedQueries
 from tests.training import factories as training_factories
 from tests.training.factories import (
     create_bare_session,
@@ -32,6 +34,8 @@ from tests.training.rows import (
     sent,
     update,
 )
+from training.catalogue.availability import count_available_seats, get_statuses
+from training.catalogue.offer import get_listed_sessions
 from training.registration.models import (
     SignUpTerms,
 )
@@ -289,17 +293,32 @@ def test_late_seat_is_an_anonymous_one_after_the_session_or_else_an_added_one(co
 def test_visitors_see_the_seats_left_in_the_session_and_in_its_public_tickets(course):
     session = create_bare_session(course, capacity=9, external_seats_taken=1)
     create_seat_hold(session)
-    assert seats.count_available_seats(session) == 7
+    assert count_available_seats(session) == 7
     create_ticket(session, "Orateur", access="staff")
     for label in ("Sur place", "Visio"):
         create_ticket(session, label, capacity=3)
-    assert [seats.count_available_seats(update(session, capacity=capacity)) for capacity in (None, 9, 4)] == [
+    assert [count_available_seats(update(session, capacity=capacity)) for capacity in (None, 9, 4)] == [
         5,
         5,
         2,
     ]
     create_ticket(session, "Libre")
-    assert [seats.count_available_seats(update(session, capacity=capacity)) for capacity in (None, 9)] == [
+    assert [count_available_seats(update(session, capacity=capacity)) for capacity in (None, 9)] == [
         None,
         7,
     ]
+
+
+def test_session_whose_tickets_are_sold_is_full_in_the_catalogue_and_for_staff(course):
+    sold, spare = (create_bare_session(course, capacity=50) for _ in range(2))
+    usual, student = (create_ticket(sold, label, capacity=1) for label in ("Plein tarif", "Étudiant"))
+    create_seat(sold, "Aubry")
+    create_seat(sold, "Blanc", "waiting", ticket_type=student)
+    create_seat(spare, "Costes", ticket_type=usual)
+    create_seat(spare, "Durand", "waiting", ticket_type=usual)
+    with CapturedQueries() as queries:
+        listed = list(get_listed_sessions(course.sessions.all(), timezone.now()))
+    assert [(row.status, row.places_left) for row in listed] == [("full", 0), ("few_places", 1)]
+    assert len(queries) == 6
+    assert get_statuses([sold, spare]) == {row.pk: row.status for row in listed}
+    assert [count_available_seats(session) for session in (sold, spare)] == [0, 1]

@@ -28,6 +28,7 @@ from tests.training.rows import (
     update,
 )
 from training.billing.content import describe_options
+from training.catalogue.availability import count_available_seats
 from training.catalogue.backoffice.ticket_types import TICKET_TYPES_PANEL
 from training.catalogue.models import Course, CourseSession, TicketType
 from training.catalogue.publishing import duplicate_course
@@ -38,7 +39,7 @@ from training.registration.models import (
     SignUpTerms,
 )
 from training.registration.question_fields import QuestionAndPayerFields, QuestionFields
-from training.registration.services import cancelling, guests, registering, replacing, seats, tickets
+from training.registration.services import cancelling, guests, registering, replacing, tickets
 from training.registration.services.changes import get_unnotified_changes
 from training.registration.services.invitations import get_calendar_events
 from training.registration.services.notifications import notify
@@ -202,7 +203,7 @@ def test_form_asks_the_ticket_first_and_no_lunch_of_a_remote_participant(event):
     assert "80,00" in room and "complet" in room and "complet" not in remote
     assert list(build(event.room).errors) == [f"question_{event.lunch.question_id}"]
     assert "ticket_type" in build(event.speaker).errors
-    assert seats.count_available_seats(event.session) is None
+    assert count_available_seats(event.session) is None
 
 
 def test_new_price_of_a_ticket_is_pointed_out_before_it_is_charged(event):
