@@ -23,7 +23,7 @@ MAIL_KIND_LABELS = {
     "cancelled": "Inscription à une formation, annulée",
     "claimed": "Commande d’une place pour une personne déjà inscrite",
     "put_on_order": "Place mise sur une commande par le réseau",
-    "order_summary": "Récapitulatif d’une commande",
+    "order_summary": "Récapitulatif d’une commande, ou annulation hors délai",
     "order_proof": "Justificatifs d’une commande ou d’une facture, prêts à télécharger",
     "order_changed": "Changement ou annulation, annoncé à qui a commandé",
 }

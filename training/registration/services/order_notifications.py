@@ -7,12 +7,16 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
+from association.finance.recipients import get_invoice_recipient
 from association.people.models import Person
+from association.people.recipients import Recipient
 from cms.core.french import elide, euros
 from cms.mail.services import queue_email
 from training.billing.content import get_session_details
+from training.billing.models import Fee
 from training.billing.services.fees import get_order_fees
-from training.billing.services.sending import notify_payers
+from training.billing.services.payers import get_session_payers
+from training.billing.services.sending import notify_payers, recipient_for
 from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.lifecycle import State
 from training.registration.services.guests import OrderLink
@@ -67,21 +71,43 @@ def send_order_summary(order: SignUpRequest, news: str = "") -> None:
 
 
 def notify_late_cancellation(line: Registration) -> None:
-    """Tell the author of an order that it still pays a seat that has just been cancelled, if it does."""
-    order = line.order
-    fee = get_order_fees(order).filter(registration=line, is_cancelled_late=True).first() if order else None
-    if order is None or fee is None:
+    """Tell whoever still pays a seat that has just been cancelled, unless it is the participant."""
+    fee = Fee.objects.filter(registration=line, is_cancelled_late=True).first()
+    if fee is None:
         return
     session = line.session
-    if session.status().accepts_registrations:
+    order = line.order if line.order and get_order_fees(line.order).contains(fee) else None
+    if order and session.status().accepts_registrations:
         way_out = "nommez un collègue sur la page de votre commande"
     else:
         way_out = f"écrivez à {session.course.contact_email}"
-    send_order_summary(
-        order,
+    news = (
         f"L’inscription {elide('de', line.name_for_payer)} a été annulée hors délai : son prix "
-        f"({euros(fee.price)}) reste dû. Pour que quelqu’un vienne à sa place, {way_out}.",
+        f"({euros(fee.price)}) reste dû. Pour que quelqu’un vienne à sa place, {way_out}."
     )
+    if order:
+        send_order_summary(order, news)
+    elif recipient := _get_third_party_recipient(line):
+        queue_email(
+            kind="registration.order_summary",
+            to=recipient.address,
+            template="training/registration/emails/order_summary.html",
+            context={"title": session.course.public_title(), "timetable": session.timetable, "news": news},
+            recipient=recipient.record,
+            reply_to=session.course.contact_email,
+        )
+
+
+def _get_third_party_recipient(line: Registration) -> Recipient | None:
+    """Return where the invoice of a seat goes, if an employer or a fund pays it and may read its name."""
+    payers = get_session_payers(line.session, Q(registration=line))
+    if not payers or payers[0].person or payers[0].missing_details_message:
+        return None
+    payer = payers[0]
+    if payer.invoice_lines:
+        return get_invoice_recipient(payer.invoice_lines[0].invoice)
+    # Anybody can name a hospital, which hears of an unverified person only once staff have checked.
+    return None if payer.is_named_by_stranger else recipient_for(payer)
 
 
 def notify_unpaid_order(order: SignUpRequest | None) -> None:

@@ -9,6 +9,7 @@ from tests.cms.mail.helpers import get_emails_to
 from tests.effects import record_effects
 from tests.training.registration.helpers import OFFICE, build_details
 from tests.training.rows import (
+    EMPLOYER,
     HERSELF,
     create_line,
     create_order,
@@ -57,6 +58,19 @@ def test_orderer_is_told_of_a_late_cancellation_that_they_pay_and_did_not_make(e
     ]
     text = " ".join(get_emails_to(OFFICE)[-1].text.split())
     assert "annulée hors délai, due" in text and "nommez un collègue" in text
+
+
+def test_employer_is_told_of_a_late_cancellation_outside_an_order(event):
+    invoiced, owed, waived = (create_seat(event, name, fee=EMPLOYER) for name in ("Aubry", "Blanc", "Costes"))
+    issue_for(invoiced)
+    advance_clock(event.starts_at - timedelta(days=2))
+    with record_effects() as effects:
+        cancel(registration=waived, reason="staff", by_staff=True)
+        cancel(registration=owed, reason="work")
+        cancel(registration=invoiced, reason="work")
+    assert effects.emails.count(("registration.order_summary", OFFICE)) == 2
+    text = " ".join(get_emails_to(OFFICE)[-1].text.split())
+    assert "Aubry a été annulée hors délai" in text.replace("AUBRY", "Aubry") and "commande" not in text
 
 
 def test_late_cancellation_counts_in_its_order_until_a_credit_note_waives_it(lines):
