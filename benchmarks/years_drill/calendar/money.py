@@ -19,7 +19,8 @@ PAYMENT_CHANCE = 0.3
 PART_PAYMENT_CHANCE = 0.15
 #: Each statement repeats this many lines of the previous one.
 OVERLAP = 1
-CUSTOMER_ADDRESS = "2 rue Neuve\n75011 Paris"
+#: The details of a customer who has no record.
+CUSTOMER = {"customer_address": "2 rue Neuve\n75011 Paris", "email": "comptabilite@client.invalid"}
 
 
 def set_up_invoicing(drill: Drill) -> None:
@@ -41,7 +42,7 @@ def call_dues(drill: Drill) -> None:
 def type_invoice(drill: Drill, customer: str, label: str, amount: int) -> Invoice:
     """Issue a free invoice to a customer who has no record."""
     accountant = drill.as_role(Role.ACCOUNTANT)
-    values = {"customer_name": customer, "customer_address": CUSTOMER_ADDRESS}
+    values = CUSTOMER | {"customer_name": customer}
     preview = accountant.submit(url("invoice:free"), values | {"label_1": label, "total_1": amount})
     accountant.submit(preview, button="Établir la facture")
     return Invoice.objects.filter(customer_name=customer).latest("pk")

@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from benchmarks.years_drill.calendar.money import CUSTOMER_ADDRESS, type_invoice
+from benchmarks.years_drill.calendar.money import CUSTOMER, type_invoice
 from benchmarks.years_drill.calendar.network import create_person
 from benchmarks.years_drill.calendar.steps import choose, find_link, plan_step
 from benchmarks.years_drill.calendar.training import publish_morning
@@ -77,7 +77,7 @@ def invoice_stand(drill: Drill, name: str) -> None:
     record = manager.get(url("funder:inspect", Funder.objects.get(name=name)))
     with watching(drill, REGISTER):
         if record.has_link("Facturer"):
-            manager.submit(record.link("Facturer"), {"customer_address": CUSTOMER_ADDRESS})
+            manager.submit(record.link("Facturer"), CUSTOMER)
         else:
             type_invoice(drill, name, "Stand", STAND_PRICE)
 

@@ -61,7 +61,7 @@ def check_bank(drill: Drill) -> None:
     memory = get_memory(drill)
     at_bank = _add(operation.amount for operation in memory.bank[: memory.imported_count])
     to_match = _add(line.remainder for line in BankLine.objects.with_state())
-    payments = Payment.objects.exclude(means="helloasso").prefetch_related("bank_lines")
+    payments = Payment.objects.exclude(means__in=("helloasso", "cash")).prefetch_related("bank_lines")
     unbanked = _add(map(_get_unbanked, payments))
     balance = _get_balance("bank")
     if balance != at_bank - to_match + unbanked:

@@ -7,6 +7,7 @@ from urllib.parse import urlencode
 from django.utils import timezone
 
 from benchmarks.years_drill.checks.agreement.figures import Figure, compare, compare_values
+from benchmarks.years_drill.checks.erasure import find_erased_people
 from benchmarks.years_drill.checks.screens import (
     Row,
     add_up,
@@ -58,7 +59,10 @@ def _read_seats_bars(record: Page, unnamed: Decimal) -> Decimal:
 
 def check_orders(drill: Drill) -> None:
     """Compare whom the payer's proof names, once it is ready, with its invoices and the page of the order."""
-    for link, names in get_memory(drill).orders.items():
+    # An invoice keeps the name of an erased person, and nothing else does.
+    erased = set().union(*find_erased_people(drill).values())
+    for link, ordered_names in get_memory(drill).orders.items():
+        names = [name for name in ordered_names if name.lower() not in erased]
         office = drill.visitor()
         page = office.get(link)
         if page.status != 200 or "Vos justificatifs" not in page.text:
