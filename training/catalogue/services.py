@@ -15,7 +15,7 @@ from cms.core.errors import BusinessRuleError, check_length
 from training.billing.services.fees import get_session_invoices
 from training.catalogue.models import Course, CourseSession, SessionSlot, TrainingNeed
 from training.catalogue.rules import SessionStatus
-from training.charter.services.years import update_funding_year
+from training.charter.services.years import move_funding_income, update_funding_year
 from training.registration.services import attendance, cancelling, tickets, waiting_list
 
 if TYPE_CHECKING:
@@ -107,6 +107,8 @@ def update_session_dates(session: CourseSession) -> CourseSession:
     update_funding_year(session.course_id)
     if starts_at and (year := timezone.localdate(starts_at).year) != former_year:
         move_income(invoices=get_session_invoices(session), year=year)
+        if former_year:
+            move_funding_income(course_id=session.course_id, from_year=former_year, to_year=year)
     tickets.ensure_ticket_types(session)
     waiting_list.update(session)
     return session

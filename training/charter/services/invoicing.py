@@ -34,6 +34,7 @@ from training.charter.ledger import SignedLine, get_signed_line
 from training.charter.models import Funder, FundingCharter, FundingInvoice, FundingLine
 from training.charter.points_to_check import match_funders_by_name
 from training.charter.services.transitions import lock_course
+from training.charter.services.years import get_income_year
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -131,7 +132,7 @@ def invoice_line(
         lines=[_build_invoice_line(signed)],
         reply_to=course.contact_email,
         vat_regime=vat_regime,
-        income_year=line.charter.year,
+        income_year=get_income_year(line.charter),
         in_background=bool(earlier),  # Its PDF and its e-mail must know the payments that are carried over.
         replaces=[old for old in earlier if old.is_cancelled and not old.replaced_by_id],
         user=user,
@@ -232,7 +233,7 @@ def tie_invoice(*, invoice: Invoice, line: FundingLine, user: User | None = None
     if FundingInvoice.objects.filter(invoice=invoice).exists():
         raise BusinessRuleError(f"« {invoice} » est déjà rattachée à un financement.")
     _tie(invoice, signed.line, "charter.tie_invoice", user)
-    move_income(invoices=[invoice], year=signed.line.charter.year)
+    move_income(invoices=[invoice], year=get_income_year(signed.line.charter))
 
 
 @transaction.atomic

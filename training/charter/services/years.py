@@ -2,6 +2,8 @@
 
 from django.utils import timezone
 
+from association.finance.models import Invoice
+from association.finance.services.income import move_income
 from cms.core.dated import today
 from training.catalogue.models import CourseSession
 from training.charter.models import FundingCharter
@@ -11,8 +13,25 @@ from training.charter.rules.sessions import choose_funding_year
 
 def get_funding_year(course_id: int) -> int:
     """Return the year in which the first charter of a course counts."""
+    return choose_funding_year(_get_session_years(course_id), today().year)
+
+
+def _get_session_years(course_id: int) -> set[int]:
     sessions = CourseSession.objects.not_cancelled().dated().filter(course=course_id)
-    return choose_funding_year(set(sessions.values_list("starts_at__year", flat=True)), today().year)
+    return set(sessions.values_list("starts_at__year", flat=True))
+
+
+def get_income_year(charter: FundingCharter) -> int:
+    """Return the year of the income of a charter's lines: its own, or that to which its event is put off."""
+    years = _get_session_years(charter.course_id)
+    return min((year for year in years if year >= charter.year), default=charter.year)
+
+
+def move_funding_income(*, course_id: int, from_year: int, to_year: int) -> None:
+    """Make the invoices of a course's funders follow a session that was its last one in a year."""
+    if from_year not in _get_session_years(course_id):
+        invoices = Invoice.objects.filter(funding__line__charter__course=course_id, income_year=from_year)
+        move_income(invoices=invoices, year=to_year)
 
 
 def update_funding_year(course_id: int) -> None:

@@ -3,6 +3,7 @@
 from decimal import Decimal
 
 import pytest
+from dateutil.relativedelta import relativedelta
 
 from association.finance.journal.models import JournalLine
 from association.finance.models import Invoice
@@ -26,6 +27,7 @@ from tests.training.factories import (
     publish_with_charter,
 )
 from tests.training.rows import refused, reload, update
+from training.catalogue.services import update_session_dates
 from training.charter import register
 from training.charter.backoffice.course_part import CharterPart
 from training.charter.backoffice.payments import describe_payment
@@ -167,6 +169,26 @@ def test_tied_invoice_is_income_of_the_year_of_its_line(stand):
     assert sum(line.amount for line in deferred.all()) == -2400
     invoicing.untie_invoice(invoice=invoice)
     assert sum(line.amount for line in deferred.all()) == 0
+
+
+def postpone(session):
+    session.slots.update(day=today() + relativedelta(years=1))
+    update_session_dates(session)
+
+
+def test_income_follows_an_event_once_its_last_session_leaves_the_year(stand):
+    first, last = (create_session(stand.charter.course, days=0) for _ in range(2))
+    invoice = invoicing.invoice_line(line=stand)
+    postpone(first)
+    assert reload(invoice).income_year == today().year
+    postpone(last)
+    income = JournalLine.objects.filter(role="training", entry__booked_on__year=today().year + 1)
+    assert (reload(invoice).income_year, income.get().amount) == (today().year + 1, -invoice.net)
+
+
+def test_line_invoiced_after_a_postponement_is_income_of_the_new_year(stand):
+    postpone(create_session(stand.charter.course, days=0))
+    assert invoicing.invoice_line(line=stand).income_year == today().year + 1
 
 
 def test_free_invoice_is_tied_and_its_other_amount_shows(stand, manager):
