@@ -16,7 +16,8 @@ from typing import TYPE_CHECKING, cast
 from django.core.exceptions import ObjectDoesNotExist
 from django.utils.dateparse import parse_datetime
 
-from association.membership.models import CollegePeriod, Membership, MembershipEvent, Signature
+from association.membership.dues.services.leaving import cancel_later_dues
+from association.membership.models import CollegePeriod, Due, Membership, MembershipEvent, Signature
 from association.membership.representatives.models import Representative
 from association.membership.representatives.services import representatives
 from association.membership.rules.lifecycle import ENDING_EVENTS, Status
@@ -24,6 +25,7 @@ from association.membership.services.statuses import compute_statuses
 from association.merging.services.columns import deserialize_values, serialize_row
 from association.organisations.models import Organisation
 from cms.core.errors import BusinessRuleError
+from cms.core.modules import is_available
 from cms.imports.attached_records import find_latest_references
 
 if TYPE_CHECKING:
@@ -80,7 +82,8 @@ class WrittenMembership:
     Attributes:
         snapshot: What an undo needs to restore, or None for a new membership.
         created: The primary keys of the created rows, by key of CHILD_MODELS. Its "under" and "attached"
-            entries record all the related rows, so that an undo can detect later changes.
+            entries record all the related rows, so that an undo can detect later changes. "cancelled_dues"
+            says that the end of the membership has cancelled dues, which an undo cannot restore.
         audit_entries: The (action, {field: [old, new]}) audit log entries, as for the back-office actions.
     """
 
@@ -124,13 +127,18 @@ def write_memberships(plans: Sequence[MembershipPlan], *, user: User | None) -> 
     _add_events(plans, memberships, created, user)
     _change_colleges(plans, memberships, created, snapshots)
     _refresh_statuses(memberships, created, snapshots)
+    with_cancelled_dues = _cancel_later_dues(plans, memberships, user)
     _end_representatives(plans, memberships, snapshots, user)
     child_ids = _get_child_ids(memberships)
     attached = _get_other_references([membership.pk for membership in memberships])
     written = []
     for plan, membership, snapshot, rows in zip(plans, memberships, snapshots, created, strict=True):
         created_ids = {name: [row.pk for row in rows[name]] for name in CHILD_MODELS}
-        related = {"under": child_ids[membership.pk], "attached": attached[membership.pk]}
+        related = {
+            "under": child_ids[membership.pk],
+            "attached": attached[membership.pk],
+            "cancelled_dues": membership in with_cancelled_dues,
+        }
         entries = list(_get_audit_entries(plan))
         written.append(WrittenMembership(membership, snapshot, created_ids | related, entries))
     return written
@@ -243,6 +251,18 @@ def _refresh_statuses(
     )
 
 
+def _cancel_later_dues(
+    plans: Sequence[MembershipPlan], memberships: list[Membership], user: User | None
+) -> list[Membership]:
+    """Cancel the dues that follow each existing membership that a row ends. Return those that had some."""
+    return [
+        membership
+        for plan, membership in zip(plans, memberships, strict=True)
+        if plan.membership and plan.ended_on and membership.ended_on and is_available(Due)
+        if cancel_later_dues(membership=membership, on=membership.ended_on, user=user)
+    ]
+
+
 def _end_representatives(
     plans: Sequence[MembershipPlan],
     memberships: list[Membership],
@@ -323,6 +343,8 @@ def find_undo_blockers(written: Mapping[int, dict]) -> dict[int, str]:
     for pk, rows in child_ids.items():
         if rows != written[pk]["under"]:
             reasons[pk] = "l’adhésion de « {} » a été modifiée depuis."
+        elif written[pk].get("cancelled_dues"):
+            reasons[pk] = "la fin de l’adhésion de « {} » a annulé une cotisation."
     return reasons
 
 

@@ -82,13 +82,10 @@ def settle_unpaid_dues(
         into: The absorbing organisation. It is invoiced for what stays owed, if the network can invoice.
     """
     last_day = get_last_day(on)
-    reason = f"Fin de l’adhésion le {last_day:%d/%m/%Y}"
     for due in get_unprepared_dues(membership):
         if due.year <= last_day.year:
             dues.prepare_member_due(membership=membership, year=due.year, user=user)
-    for due in map(dues.lock_due, membership.dues.filter(year__gt=last_day.year)):
-        if not get_refusal(dues.check_reducible, due):
-            dues.reduce_due(due=due, amount=ZERO_EUROS, reason=reason, user=user)
+    cancel_later_dues(membership=membership, on=on, user=user)
     if outcome == UnpaidDuesOutcome.PRO_RATA:
         _prorate_last_year(membership, on, user)
     for due in get_unpaid_dues(membership):
@@ -96,9 +93,24 @@ def settle_unpaid_dues(
         if not due.outstanding:
             continue
         if outcome == UnpaidDuesOutcome.WRITE_OFF:
-            _abandon(due, reason, user)
+            _abandon(due, _describe_end(on), user)
         elif into and not get_refusal(check_can_invoice):
             _transfer(due, into, user)
+
+
+@transaction.atomic
+def cancel_later_dues(*, membership: Membership, on: date, user: User | None = None) -> list[Due]:
+    """Cancel and return the dues of the years that begin after a membership, whose end is the eve of `on`."""
+    later = map(dues.lock_due, membership.dues.filter(year__gt=get_last_day(on).year))
+    return [
+        dues.reduce_due(due=due, amount=ZERO_EUROS, reason=_describe_end(on), user=user)
+        for due in later
+        if not get_refusal(dues.check_reducible, due)
+    ]
+
+
+def _describe_end(on: date) -> str:
+    return f"Fin de l’adhésion le {get_last_day(on):%d/%m/%Y}"
 
 
 def _prorate_last_year(membership: Membership, on: date, user: User | None) -> None:

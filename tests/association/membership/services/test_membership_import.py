@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from association.membership.dues.services.dues import call_due
 from association.membership.models import Membership
 from association.membership.services.membership_import import (
     MembershipPlan,
@@ -13,6 +14,7 @@ from association.membership.services.membership_import import (
     write_memberships,
 )
 from tests import factories
+from tests.association.finance.factories import reload_invoice, set_finance_settings
 from tests.association.membership.rows import SINCE, create_due, create_membership, create_term, reload
 from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
@@ -137,3 +139,12 @@ def test_two_new_memberships_overlap_if_they_share_a_day(start, end, overlaps):
     first = MembershipPlan(1, events=events(application=SINCE, resignation=MOVE))
     second = MembershipPlan(1, events=events(application=start) + (events(refusal=end) if end else []))
     assert first.overlaps(second) == second.overlaps(first) == overlaps
+
+
+@pytest.mark.usefixtures("blank_invoices")
+def test_end_cancels_the_calls_of_later_years_and_cannot_then_be_undone(member):
+    set_finance_settings()
+    calls = [call_due(due=create_due(member, 100, year), send=False).invoice for year in (2023, 2024)]
+    written = write(member, events=events(resignation=END))
+    assert [reload_invoice(call).outstanding for call in calls] == [100, 0]
+    assert "a annulé une cotisation" in find_undo_blockers({member.pk: written.created})[member.pk]
