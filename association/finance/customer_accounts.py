@@ -12,6 +12,7 @@ from association.finance.credits import sum_credit
 from association.finance.models import Invoice, Payment
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION, InvoiceQuerySet, PaymentQuerySet
 from association.finance.rules import Source
+from association.finance.successors import get_absorbed
 from cms.core.french import ZERO_EUROS
 
 if TYPE_CHECKING:
@@ -52,6 +53,21 @@ class Account:
         """Return the part of an organisation. Its sites have their own."""
         invoices = self.invoices.filter(organisation=organisation)
         return Account(invoices, self.payments.filter(organisation=organisation))
+
+    def get_absorbed_accounts(self, organisation: Organisation) -> dict[Organisation, Account]:
+        """Return the part of each body that an organisation has absorbed, if it has a debt or a credit."""
+        bodies = get_absorbed([organisation])
+        if not bodies:
+            return {}
+        whole = Account(
+            self.invoices.filter(organisation__in=bodies), self.payments.filter(organisation__in=bodies)
+        )
+        credits = whole.get_credits()
+        accounts = {body: self.for_organisation(body) for body in bodies}
+        for body, account in accounts.items():
+            account.unpaid = [invoice for invoice in whole.unpaid if invoice.organisation_id == body.pk]
+            account.credit = credits.get(body.pk, ZERO_EUROS)
+        return {body: account for body, account in accounts.items() if account.owed or account.credit}
 
     @cached_property
     def unpaid(self) -> list[Invoice]:

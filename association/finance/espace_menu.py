@@ -16,7 +16,7 @@ from cms.core.french import euros
 
 @cached_per_request
 def has_invoices(request: HttpRequest) -> bool:
-    return Invoice.objects.visible_to(request.user).exists()
+    return Invoice.objects.may_concern(request.user)
 
 
 @register_espace_panel(order=37)

@@ -6,6 +6,8 @@ from django.db.models import QuerySet
 
 from association.finance.card.models import MAX_READ_DELAY
 from association.finance.models import Invoice
+from association.finance.successors import get_successors
+from association.organisations.models import Organisation
 from association.people.models import Person
 from association.people.organisation_links import Role, get_contact_emails, get_record_keepers
 from cms.links.tokens import PersonalLink, Recipient
@@ -14,8 +16,9 @@ from cms.links.tokens import PersonalLink, Recipient
 class InvoiceLink(PersonalLink[Invoice]):
     """The link that shows one invoice and lets anybody pay it.
 
-    Made for a representative or a contact of the customer, it lasts as long as they are one. Without such a
-    reader, it is for the person who is invoiced, or for the address that was given with the invoice.
+    Made for a representative or a contact of the customer or of its successor, it lasts as long as they are
+    one. Without such a reader, it is for the person who is invoiced, or for the address that was given with
+    the invoice.
     """
 
     purpose = "finance.invoice"
@@ -32,13 +35,19 @@ class InvoiceLink(PersonalLink[Invoice]):
     def get_allowed_recipients(self) -> Iterator[Recipient]:
         yield self.get_recipient()
         if organisation := self.target.organisation:
-            # Its desks and its own mailbox receive the invoices for lack of anybody else.
-            yield from get_contact_emails(organisation, [Role.BILLING, ""])
-            yield organisation.email
-            yield from get_record_keepers(organisation)
-            if organisation.parent:  # Its representatives see the invoices of its sites in Mon espace.
-                terms = organisation.parent.representatives.authorised().select_related("person")
-                yield from (term.person for term in terms)
+            yield from _get_readers(organisation)
+            if successor := get_successors().get(organisation):
+                yield from _get_readers(successor)
+
+
+def _get_readers(organisation: Organisation) -> Iterator[Recipient]:
+    # Its desks and its own mailbox receive the invoices for lack of anybody else.
+    yield from get_contact_emails(organisation, [Role.BILLING, ""])
+    yield organisation.email
+    yield from get_record_keepers(organisation)
+    if organisation.parent:  # Its representatives see the invoices of its sites in Mon espace.
+        terms = organisation.parent.representatives.authorised().select_related("person")
+        yield from (term.person for term in terms)
 
 
 class InvoiceReturnLink(InvoiceLink):

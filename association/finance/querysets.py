@@ -7,12 +7,13 @@ from decimal import Decimal
 from typing import TYPE_CHECKING, Any, Self, TypedDict, cast
 
 from django.db import models
-from django.db.models import Case, F, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
+from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
 from django.db.models.functions import Cast, Coalesce, Round
 from django.db.models.lookups import LessThan
 
 from association.finance.card.models import Checkout
 from association.finance.rules import InvoiceState, Series, Source
+from association.finance.successors import get_absorbed
 from association.organisations.models import Organisation
 from association.organisations.rules.sectors import PUBLIC_SIREN_PREFIXES
 from cms.core.dated import today
@@ -104,8 +105,9 @@ def build_balance(
     is_invoice = Q((f"{path}corrected_invoice", None))
     balance = total - F("paid_sum") - F("credited_sum") - F("written_off_sum")
     deadline = build_deadline(path)
+    is_asked = Q((f"{path}unexplained_refund", 0)) | Q(outstanding_sum__gt=F(f"{path}unexplained_refund"))
     unpaid_state = Case(
-        When(LessThan(deadline, on or today()), then=Value(InvoiceState.LATE.value)),
+        When(Q(LessThan(deadline, on or today())) & is_asked, then=Value(InvoiceState.LATE.value)),
         When(paid_sum__gt=0, then=Value(InvoiceState.PARTLY.value)),
         default=Value(InvoiceState.TO_PAY.value),
     )
@@ -136,6 +138,11 @@ class Balance(TypedDict):
     state: str
 
 
+def _build_is_own(user: User) -> Q:
+    organisation_ids = Organisation.objects.visible_to(user).order_by().values("pk")
+    return Q(person__user=user) | Q(organisation__in=organisation_ids)
+
+
 class CustomerRecordQuerySet(BaseQuerySet):
     def for_customer(self, record: Any) -> Self:
         """Return the rows of the customer of an invoice, a payment or a `Customer`."""
@@ -146,9 +153,17 @@ class CustomerRecordQuerySet(BaseQuerySet):
         return self.filter(organisation=None, person=None, customer_name=record.customer_name)
 
     def visible_to(self, user: User) -> Self:
-        """Return the user's rows and those of the organisations they represent today, sites included."""
-        organisation_ids = Organisation.objects.visible_to(user).order_by().values("pk")
-        return self.filter(Q(person__user=user) | Q(organisation__in=organisation_ids))
+        """Return the user's rows and those of the organisations they represent today.
+
+        These include their sites, and the bodies that they have absorbed.
+        """
+        absorbed = get_absorbed(Organisation.objects.represented_by(user))
+        return self.filter(_build_is_own(user) | Q(organisation__in=absorbed))
+
+    def may_concern(self, user: User) -> bool:
+        """Return in one query whether `visible_to()` may have rows, as it may after any merger."""
+        absorbers = Organisation.objects.represented_by(user).filter(absorbed_memberships__isnull=False)
+        return self.filter(_build_is_own(user) | Exists(absorbers)).exists()
 
 
 class InvoiceQuerySet(CustomerRecordQuerySet):
@@ -160,7 +175,7 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
         """Annotate `paid_sum`, `credited_sum`, `written_off_sum`, `outstanding_sum`, `deadline` and `state`.
 
         An invoice is overdue from the day after its deadline: see `build_deadline()`. One that was settled
-        without a deposit has the date that it prints.
+        without a deposit has the date that it prints. A refund is not overdue until staff explain it.
 
         Args:
             on: Leave out the payments and write-offs after this day. Credit notes count whatever their date,
@@ -186,9 +201,9 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
         return round_sum(Coalesce(Subquery(sums, output_field=MONEY_FIELD), ZERO))
 
     def late(self, on: date | None = None) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
-        """Return the invoices whose `state` is LATE. Filtering on it would repeat seven subqueries."""
+        """Return the invoices whose `state` is LATE. Filtering on it would repeat its subqueries."""
         past_deadline = self.filter(LessThan(build_deadline(), on or today()))
-        return past_deadline.with_balance(on).filter(outstanding_sum__gt=Decimal(0))
+        return past_deadline.with_balance(on).filter(outstanding_sum__gt=F("unexplained_refund"))
 
     def disputed(self) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return the invoices that are unpaid because the holder of a card has disputed their payment."""

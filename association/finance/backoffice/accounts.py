@@ -86,6 +86,20 @@ def organisation_account(organisation: Organisation, user: User) -> TableSection
     return build_account_section(Customer("", organisation=organisation), user, ACCOUNT_TAB)
 
 
+@organisation_sections.register_section(tab=ACCOUNT_TAB, permission="finance.view_invoice")
+def absorbed_accounts(organisation: Organisation, user: User) -> TableSection | None:
+    rows = []
+    for body, account in Account.for_finance_staff(user).get_absorbed_accounts(organisation).items():
+        name = link_to_record(body)
+        rows += [[name, link_to_record(row), euros(row.outstanding), ""] for row in account.unpaid]
+        if account.credit:
+            rows.append([name, "", "", euros(account.credit)])
+    headings = ["Au nom de", "Document", "Reste dû", "Trop-perçu"]
+    return (
+        TableSection("Comptes des organisations absorbées", headings, rows, tab=ACCOUNT_TAB) if rows else None
+    )
+
+
 @person_sections.register_section
 def person_account(person: Person, user: User) -> TableSection | None:
     if not user.has_perm("finance.view_invoice"):

@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 from association.finance.backoffice.reminders import BaseReminderView, BulkReminderView
 from association.finance.journal.models import FinancialYear
 from association.finance.models import Invoice, Payment
-from association.finance.recipients import describe_invoice_recipients
+from association.finance.recipients import describe_invoice_recipients, get_addressee
 from association.finance.rules import describe_date_doubt
 from association.finance.services import invoices, payments, reminders, sending
 from cms.backoffice.fields import DatePickerField
@@ -174,6 +174,12 @@ class ResendView(InvoiceTransition):
 
     def get_initial(self):
         return {"email": self.object.email}
+
+    def get_form(self, form_class=None):
+        form = super().get_form(form_class)
+        if get_addressee(self.object).organisation != self.object.organisation:
+            del form.fields["email"]  # It goes to the contacts of the customer's successor.
+        return form
 
     def get_consequences(self):
         return [self.describe_delivery()]

@@ -14,7 +14,7 @@ from django.db import transaction
 from association.finance.bank import rules as bank_rules
 from association.finance.bank.services import match_lines
 from association.finance.models import BankLine, FinanceSettings, Invoice, Payment
-from association.finance.recipients import format_billing_address, get_copied_organisation, get_invoice_emails
+from association.finance.recipients import find_invoice_addresses, format_billing_address, get_invoice_emails
 from association.finance.rules import InvoiceState
 from association.finance.services.invoices import lock_invoices
 from association.finance.services.sending import NO_ADDRESS, check_payment_instructions, queue_invoice_email
@@ -59,7 +59,7 @@ def prepare_reminders(invoices: Sequence[Invoice]) -> list[Reminder]:
     bank_doubts = _get_bank_doubts(invoices)
     in_credit = {payment.customer_key for payment in Payment.objects.unallocated()}
     reminders = []
-    for invoice, email in zip(invoices, get_invoice_emails(invoices), strict=True):
+    for invoice, (email, copied) in zip(invoices, find_invoice_addresses(invoices), strict=True):
         doubts = []
         if invoice.pk in bank_doubts:
             doubts.append(bank_doubts[invoice.pk])
@@ -70,7 +70,7 @@ def prepare_reminders(invoices: Sequence[Invoice]) -> list[Reminder]:
         if invoice.customer_key in in_credit:
             doubts.append("Ce client a un trop-perçu, à affecter ou à rembourser.")
         refusal = get_refusal(_check_delay, invoice, today(), settings) if email else NO_ADDRESS
-        recipients = format_billing_address(email, get_copied_organisation(invoice))
+        recipients = format_billing_address(email, copied)
         reminders.append(Reminder(invoice, recipients, " ".join(doubts), refusal))
     return reminders
 

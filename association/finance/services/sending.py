@@ -17,6 +17,8 @@ from association.finance.customer_accounts import get_credit_to_offer
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.recipients import (
+    Addressee,
+    get_addressee,
     get_copied_organisation,
     get_copy_role,
     get_invoice_recipient,
@@ -72,7 +74,8 @@ def queue_invoice_email(
         invoices: Loaded by `with_balance()`. A failed delivery is shown on the first.
     """
     first = invoices[0]
-    recipient = get_invoice_recipient(first)
+    addressee = get_addressee(first)
+    recipient = get_invoice_recipient(addressee)
     if recipient is None:
         return None
     attachments = [
@@ -82,10 +85,11 @@ def queue_invoice_email(
     ]
     has_one_reply_address = all(invoice.reply_to == first.reply_to for invoice in invoices)
     template = f"association/finance/emails/{template}.html"
-    context = _get_email_context(invoices) | {"name": recipient.name}
-    organisation = get_copied_organisation(first)
+    successor = addressee.organisation if addressee.organisation != first.organisation else None
+    context = _get_email_context(invoices) | {"name": recipient.name, "successor": successor}
+    organisation = get_copied_organisation(addressee)
     page_url = get_page_url(organisation, recipient.reader) if organisation and first.outstanding else ""
-    links = _get_links_context(invoices, recipient)
+    links = _get_links_context(invoices, addressee, recipient)
     message = queue_email(
         kind=f"finance.{kind}",
         key=key,
@@ -104,7 +108,7 @@ def queue_invoice_email(
             template=template,
             context=context,
             get_own_context=lambda address: _get_links_context(
-                invoices, Recipient(address, "", organisation)
+                invoices, addressee, Recipient(address, "", organisation)
             ),
             addressee=recipient.name,
             attachments=attachments,
@@ -113,10 +117,12 @@ def queue_invoice_email(
     return message
 
 
-def _get_links_context(invoices: Sequence[Invoice], recipient: Recipient) -> dict[str, object]:
+def _get_links_context(
+    invoices: Sequence[Invoice], addressee: Addressee, recipient: Recipient
+) -> dict[str, object]:
     rows = []
     for invoice in invoices:
-        link = InvoiceLink(invoice, get_link_reader(invoice, recipient))
+        link = InvoiceLink(invoice, get_link_reader(addressee, recipient))
         rows.append({"invoice": invoice, "url": link.url, "outstanding": euros(invoice.outstanding)})
     return {"url": rows[0]["url"], "rows": rows}
 

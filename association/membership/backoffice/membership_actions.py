@@ -404,6 +404,7 @@ class EndMembershipView(MembershipTransition):
             others = Invoice.objects.filter(organisation=organisation).exclude(source=Source.DUES)
             if others.unpaid().exists():
                 sentences.append("Ses autres factures impayées restent à son nom.")
+                sentences.append("L’organisation absorbante les voit, et en reçoit les relances.")
         return [*sentences, "L’adhésion et les représentants de l’organisation absorbante ne changent pas."]
 
     @transaction.atomic

@@ -14,7 +14,7 @@ from wagtail.permissions import policy_registry
 
 from association.correspondence.entry_points import ListWriteView, RecordWriteView
 from association.correspondence.letter_views import LETTER_VIEWS
-from association.finance.backoffice.accounts import ACCOUNT_TAB
+from association.finance.backoffice.accounts import ACCOUNT_TAB, describe_account
 from association.finance.customer_accounts import Account
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
@@ -273,7 +273,8 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         sees_ledger = user.has_perm(WHOLE_LEDGER_PERMISSION)
         if not sees_ledger and not user.has_perm(VIEW_DUES_PERMISSION):
             return []
-        account = Account.for_membership_staff(user).for_organisation(self.object)
+        ledger = Account.for_membership_staff(user)
+        account = ledger.for_organisation(self.object)
         if not account.owed:
             owed = "Rien"
         elif sees_ledger:
@@ -281,7 +282,10 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         else:
             url = reverse("due:index", query={"unpaid": "yes", "q": str(self.object)})
             owed = link(euros(account.owed), url)
-        return [("Reste dû", owed), ("Trop-perçu", euros(account.credit) if account.credit else "")]
+        rows = [("Reste dû", owed), ("Trop-perçu", euros(account.credit) if account.credit else "")]
+        for body, part in ledger.get_absorbed_accounts(self.object).items():
+            rows.append((f"Au nom de « {body} »", describe_account(part)))
+        return rows
 
 
 class MemberHistoryView(RecordHistoryView):

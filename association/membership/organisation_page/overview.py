@@ -71,13 +71,19 @@ class OverviewMixin(ViewBase):
         others = account.invoices.exclude(pk__in=[invoice.pk for invoice in unpaid])[
             :MAX_SETTLED_INVOICES_SHOWN
         ]
+        absorbed = Account.of_ledger().get_absorbed_accounts(self.organisation)
+        owes = unpaid or any(part.unpaid for part in absorbed.values())
         return {
             "owed": account.owed,
             "credit": account.credit,
             "unpaid": [(invoice, InvoiceLink(invoice, self.reader).path) for invoice in unpaid],
+            "absorbed": [
+                (body, part, [(invoice, InvoiceLink(invoice, self.reader).path) for invoice in part.unpaid])
+                for body, part in absorbed.items()
+            ],
             "corrected": get_corrected_since_rejection(unpaid),
             "others": [(invoice, InvoiceLink(invoice, self.reader).path) for invoice in others],
-            "how_to_pay": FinanceSettings.current().payment_instructions,
+            "how_to_pay": FinanceSettings.current().payment_instructions if owes else "",
         }
 
     def expects_order_number(self) -> bool:

@@ -6,7 +6,10 @@ from collections.abc import Iterable
 from datetime import date
 from typing import TYPE_CHECKING
 
+from django.db.models import F
+
 from association.finance.models import Invoice
+from association.finance.querysets import round_sum
 from association.membership.dues import rules
 from association.membership.models import Due, DuesSettings
 from cms.core.dated import today
@@ -34,9 +37,10 @@ def get_voting_rights(
     on = on or today()
     unpaid: dict[int, list[rules.UnpaidDue]] = {pk: [] for pk in organisations}
     calls = Invoice.objects.filter(organisation__in=unpaid, due__isnull=False).unpaid(on)
-    rows = calls.values_list(
-        "organisation", "due__year", "outstanding_sum", "deadline", "due__has_assumed_deadline"
-    )
+    # Nobody is asked to pay a refund that staff have yet to explain.
+    calls = calls.filter(outstanding_sum__gt=F("unexplained_refund"))
+    asked = round_sum(F("outstanding_sum") - F("unexplained_refund"))
+    rows = calls.values_list("organisation", "due__year", asked, "deadline", "due__has_assumed_deadline")
     # Nobody loses a vote over dues that staff cannot see.
     if is_available(Due):
         for pk, year, outstanding, due_on, is_assumed in rows:

@@ -1,11 +1,14 @@
 """Tests of vote suspension for arrears, which never changes the membership status."""
 
 from datetime import date, timedelta
+from decimal import Decimal
 
 import pytest
 from django.core.exceptions import ValidationError
 
+from association.finance.models import Invoice
 from association.finance.services.chorus_pro import record_deposit, record_rejection
+from association.finance.services.payments import record_forced_refund
 from association.membership.dues.services.arrears import get_voting_right, get_voting_rights
 from association.membership.dues.services.dues import exempt_due
 from association.membership.models import Due, DuesSettings
@@ -47,6 +50,18 @@ def test_vote_is_kept_until_grace_period_ends(late):
     assert get_voting_right(organisation=organisation, on=LAST_DAY).overdue == []
     assert get_voting_right(organisation=organisation, on=LAST_DAY + timedelta(days=60)).may_vote
     assert not get_voting_right(organisation=organisation, on=LAST_DAY + timedelta(days=61)).may_vote
+
+
+@pytest.mark.parametrize("never_paid", [0, 30])
+def test_refund_that_is_not_explained_is_not_overdue(late, never_paid):
+    payment = pay(late.invoice, amount=late.amount - never_paid, received_on=LAST_DAY)
+    record_forced_refund(payment=payment, amount=Decimal(50), on=LAST_DAY)
+    right = get_voting_right(organisation=late.membership.organisation, on=LATER)
+    is_late = bool(never_paid)
+    assert (right.may_vote, len(right.overdue)) == (not is_late, is_late)
+    assert "80,00" not in right.explanation
+    states = [model.objects.with_balance().get().state for model in (Invoice, Due)]
+    assert (states, Invoice.objects.late().exists()) == (["late" if is_late else "partly"] * 2, is_late)
 
 
 def test_later_payment_does_not_clear_past_arrears(late):
