@@ -8,6 +8,8 @@ from collections.abc import Collection, Iterable
 from django.db.models.fields.files import FieldFile
 
 MANIFEST_FILE_NAME = "MANIFESTE.txt"
+#: The date of every entry, so that the same files give the same archive.
+ENTRY_DATE = (1980, 2, 1, 0, 0, 0)
 
 
 def build_zip(named_files: Iterable[tuple[str, bytes]], *, with_manifest: bool = True) -> bytes:
@@ -15,13 +17,13 @@ def build_zip(named_files: Iterable[tuple[str, bytes]], *, with_manifest: bool =
     files: dict[str, bytes] = {}
     for name, data in named_files:
         files[make_unique_name(name, files)] = data
+    if with_manifest:
+        lines = [f"{hashlib.sha256(data).hexdigest()}  {name}\n" for name, data in files.items()]
+        files[make_unique_name(MANIFEST_FILE_NAME, files)] = "".join(lines).encode()
     content = io.BytesIO()
-    with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:
+    with zipfile.ZipFile(content, "w") as archive:
         for name, data in files.items():
-            archive.writestr(name, data)
-        if with_manifest:
-            lines = [f"{hashlib.sha256(data).hexdigest()}  {name}\n" for name, data in files.items()]
-            archive.writestr(MANIFEST_FILE_NAME, "".join(lines))
+            archive.writestr(zipfile.ZipInfo(name, ENTRY_DATE), data, zipfile.ZIP_DEFLATED)
     return content.getvalue()
 
 

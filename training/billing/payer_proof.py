@@ -12,13 +12,14 @@ from typing import TYPE_CHECKING, TypedDict
 from django.db.models import Count, Exists, Model, OuterRef, Q, QuerySet
 from django.utils import timezone
 
+from association.finance.document_kinds import INVOICE
 from association.finance.models import Invoice, InvoiceLine
-from association.finance.services.files import get_invoice_pdf
 from cms.documents.archives import build_zip, read_stored_file, sanitize_file_name
-from cms.documents.services import issue_if_changed
+from cms.documents.kinds import IssuedKind
+from cms.documents.services import get_current_version, issue_if_changed, store_document
 from cms.mail import identity
 from training.billing.attendance_statement import StatementRow, describe_session, summarize
-from training.billing.document_kinds import STATEMENT, get_billing_pdf
+from training.billing.document_kinds import QUOTE_OR_AGREEMENT, STATEMENT
 from training.billing.models import BillingDocument, Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.fees import get_order_fees, get_session_invoices
@@ -217,7 +218,7 @@ class PayerProof:
             session=session, kind=BillingDocumentKind.AGREEMENT, replaced_by=None
         )
         for agreement in agreements.prefetch_related("issued_documents"):
-            yield f"{agreement}.pdf", get_billing_pdf(agreement)
+            yield f"{agreement}.pdf", _read_kept(QUOTE_OR_AGREEMENT, agreement)
             if agreement.signed:
                 yield read_stored_file(f"{agreement}, signée", agreement.signed)
         invoices = get_session_invoices(session).filter(pk__in=self.invoices.values("pk"))
@@ -225,7 +226,12 @@ class PayerProof:
         cancelled = {invoice.pk for invoice in invoices if 0 < invoice.total <= invoice.credited}
         for invoice in invoices:
             folder = CANCELLED_FOLDER if (invoice.corrected_invoice_id or invoice.pk) in cancelled else ""
-            yield f"{folder}{invoice}.pdf", get_invoice_pdf(invoice)
+            yield f"{folder}{invoice}.pdf", _read_kept(INVOICE, invoice)
+
+
+def _read_kept(kind: IssuedKind, record: Model) -> bytes:
+    """Return the stored file of a document. It is stored now if the worker has yet to do it."""
+    return (get_current_version(kind, record) or store_document(kind=kind, record=record)).read()
 
 
 def _get_folder_name(session: CourseSession) -> str:
