@@ -153,10 +153,13 @@ class CustomerRecordQuerySet(BaseQuerySet):
         return self.filter(organisation=None, person=None, customer_name=record.customer_name)
 
     def visible_to(self, user: User) -> Self:
-        """Return the user's rows and those of the organisations they represent today.
+        """Return the user's rows and those of the organisations they represent today, sites included."""
+        return self.filter(_build_is_own(user))
 
-        These include their sites, and the bodies that they have absorbed.
-        """
+
+class LedgerQuerySet(CustomerRecordQuerySet):
+    def visible_to(self, user: User) -> Self:
+        """Also return the rows of the bodies that the user's organisations have absorbed."""
         absorbed = get_absorbed(Organisation.objects.represented_by(user))
         return self.filter(_build_is_own(user) | Q(organisation__in=absorbed))
 
@@ -166,7 +169,7 @@ class CustomerRecordQuerySet(BaseQuerySet):
         return self.filter(_build_is_own(user) | Exists(absorbers)).exists()
 
 
-class InvoiceQuerySet(CustomerRecordQuerySet):
+class InvoiceQuerySet(LedgerQuerySet):
     def for_staff(self, user: User) -> Self:
         """Keep only the invoices of training, unless the user sees the whole ledger."""
         return self if user.has_perm(WHOLE_LEDGER_PERMISSION) else self.filter(source=Source.TRAINING)
@@ -252,7 +255,7 @@ class InvoiceLineQuerySet(QuerySet):
         return lines.filter(Q(remainder_sum__gt=0) | Q(total=0))
 
 
-class PaymentQuerySet(CustomerRecordQuerySet):
+class PaymentQuerySet(LedgerQuerySet):
     def for_staff(self, user: User) -> Self:
         """Leave out what pays dues or a free invoice, and its refunds, unless the user sees them all."""
         if user.has_perm(WHOLE_LEDGER_PERMISSION):
