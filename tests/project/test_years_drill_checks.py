@@ -9,7 +9,7 @@ from django.http import HttpResponse, HttpResponseNotFound
 from benchmarks.years_drill.checks import documents, screens
 from benchmarks.years_drill.checks.agreement.closed_years import read_again
 from benchmarks.years_drill.checks.agreement.figures import Figure, check_all_were_read, compare
-from benchmarks.years_drill.checks.issued import Document
+from benchmarks.years_drill.checks.issued import PREFECTURE_FILE, Document
 from benchmarks.years_drill.pages import Page
 from benchmarks.years_drill.probe import Observation
 
@@ -109,3 +109,15 @@ def test_copy_that_was_handed_out_must_stay_on_its_record(drill):
     documents.check_copies(drill)
 
     assert [kind for kind, _ in drill.violations] == ["receipt is not kept as it left"]
+
+
+def test_only_a_declaration_may_be_deleted(drill, monkeypatch):
+    issued = [Document("quote", "D1", "/pdf/"), Document(PREFECTURE_FILE, "declaration 1", "/pdf/")]
+    monkeypatch.setattr(documents, "list_documents", lambda: issued)
+    drill.site["/pdf/"] = b"first"
+    documents.check_documents(drill)
+
+    issued.clear()
+    documents.check_documents(drill)
+
+    assert drill.violations == [("quote is gone", "D1")]

@@ -10,7 +10,7 @@ from functools import cache, partial
 from hashlib import sha256
 
 from benchmarks.years_drill.browser import Browser
-from benchmarks.years_drill.checks.issued import Document, list_documents
+from benchmarks.years_drill.checks.issued import PREFECTURE_FILE, Document, list_documents
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.kinds import SUPERUSER
 from benchmarks.years_drill.memory import Copy, get_memory
@@ -46,7 +46,8 @@ def check_documents(drill: Drill) -> None:
     versions = _get_versions(drill)
     documents = list_documents()
     for kind, name in sorted(versions.keys() - {(document.kind, document.name) for document in documents}):
-        drill.report(f"{kind} is gone", name)
+        if kind != PREFECTURE_FILE:  # Staff delete a declaration that they recorded by mistake.
+            drill.report(f"{kind} is gone", name)
         del versions[kind, name]
     for document in documents:
         _check_document(drill, document)

@@ -14,6 +14,8 @@ from observatory.reports.models import Edition
 from training.billing.models import BillingDocument
 from training.registration.models import Certificate
 
+PREFECTURE_FILE = "file for the préfecture"
+
 
 @dataclass(frozen=True)
 class Document:
@@ -103,7 +105,7 @@ def list_convocations() -> Iterator[Document]:
 def list_declarations() -> Iterator[Document]:
     for declaration in PrefectureDeclaration.objects.order_by("pk"):
         page = url("prefecturedeclaration:inspect", declaration)
-        yield Document("file for the préfecture", f"declaration {declaration.pk}", None, page)
+        yield Document(PREFECTURE_FILE, f"declaration {declaration.pk}", None, page)
 
 
 def list_quotes() -> Iterator[Document]:
