@@ -1,5 +1,7 @@
 """The menu entry and the panels of Mon espace for the network's customers."""
 
+from typing import cast
+
 from django.http import HttpRequest
 from django.urls import reverse
 
@@ -11,12 +13,13 @@ from association.people.espace.registry import (
     register_entry,
     register_espace_panel,
 )
+from association.people.models import User
 from cms.core.french import euros
 
 
 @cached_per_request
 def has_invoices(request: HttpRequest) -> bool:
-    return Invoice.objects.may_concern(request.user)
+    return Invoice.objects.may_concern(cast(User, request.user))
 
 
 @register_espace_panel(order=37)
@@ -31,7 +34,7 @@ def overdue_invoice_panels(request: HttpRequest) -> list[EspacePanel] | None:
             action="Voir la facture",
             due=invoice.deadline_for_customer,
         )
-        for invoice in Invoice.objects.visible_to(request.user).late()
+        for invoice in Invoice.objects.visible_to(cast(User, request.user)).late()
     ]
 
 

@@ -9,6 +9,7 @@ from django.http import FileResponse, HttpRequest
 from django.shortcuts import get_object_or_404
 from django.template.loader import render_to_string
 from django.urls import reverse
+from django.views.decorators.http import require_safe
 
 from cms.backoffice.csp import current_request
 from cms.backoffice.display import link
@@ -19,6 +20,7 @@ from cms.documents.kinds import IssuedKind, issued_kinds
 from cms.documents.models import IssuedDocument
 
 
+@require_safe
 def download_issued_document(request: HttpRequest, pk: int) -> FileResponse:
     document = get_object_or_404(IssuedDocument, pk=pk)
     if not issued_kinds[document.kind].can_read(request.user, document.record):

@@ -70,7 +70,8 @@ def _count_tickets_left(session_ids: Collection[int], now: datetime) -> dict[int
     if not session_ids:
         return {}
     sessions = CourseSession.objects.filter(pk__in=session_ids)
-    taken, awaited = defaultdict(list), defaultdict(list)
+    taken: dict[int, list[int | None]] = defaultdict(list)
+    awaited: dict[int, list[int | None]] = defaultdict(list)
     is_counted = Q(registrations__seat__isnull=False) | Q(registrations__state=State.WAITING)
     in_line = sessions.filter(is_counted).order_by(
         "-registrations__priority", "registrations__queued_at", "registrations__pk"
