@@ -23,6 +23,7 @@ PARTS = {
     "association/people/accounts/emails/not_your_factor.html",
     "association/people/accounts/emails/other_sign_in_methods.html",
     "association/people/personal_calendar/emails/offer.html",
+    "association/finance/emails/merger_notice.html",
     "association/groups/emails/meeting_details.html",
     "association/meetings/emails/changes.html",
     "care/emails/includes/otherwise.html",

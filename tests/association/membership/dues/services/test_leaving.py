@@ -13,6 +13,7 @@ from association.finance.services.payments import cancel_payment
 from association.membership.dues.services.arrears import get_voting_right
 from association.membership.dues.services.dues import call_due, reduce_due, reissue_call
 from association.membership.dues.services.leaving import (
+    cancel_later_dues,
     get_unpaid_dues,
     get_unprepared_dues,
     settle_unpaid_dues,
@@ -198,6 +199,13 @@ def test_transferred_due_is_not_income_of_a_later_year(member):
     settle_unpaid_dues(membership=member, outcome="keep", on=date(today().year + 1, 1, 1), into=into)
     assert Invoice.objects.unpaid().get().organisation == into
     assert not any(ClosingView(year=today().year).get_sums().values())
+
+
+@pytest.mark.parametrize(("on", "owed"), [(date(2026, 1, 1), 0), (date(2026, 1, 2), 400)])
+def test_year_is_cancelled_only_if_the_member_had_left_before_its_first_day(member, called, on, owed):
+    later = create_due(member, 400, 2026)
+    cancel_later_dues(membership=member, on=on)
+    assert [reload_due(due).outstanding for due in (called, later)] == [365, owed]
 
 
 def test_later_year_is_cancelled_and_its_payment_settles_what_stays_owed(member, called):
