@@ -6,6 +6,7 @@ from urllib.parse import urlencode
 
 from django.utils import timezone
 
+from association.finance.models import Invoice
 from benchmarks.years_drill.checks.agreement.figures import Figure, compare, compare_values
 from benchmarks.years_drill.checks.erasure import find_erased_people
 from benchmarks.years_drill.checks.screens import (
@@ -23,6 +24,7 @@ from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.kinds import SUPERUSER
 from benchmarks.years_drill.memory import get_memory
 from benchmarks.years_drill.pages import Page, url
+from cms.core.models import AuditEntry
 from training.catalogue.models import CourseSession
 
 SEATED = ("Confirmée", "Place proposée", "Présent", "Absent")
@@ -98,8 +100,16 @@ def check_sponsors(drill: Drill) -> None:
         if (course := drill.visitor().get(f"/formations/{slug}/")).status == 200:
             amounts["the course's page"] = read_number(course, re.escape(sponsor))
         compare_values(drill, Figure.SPONSORSHIP, sponsor, amounts)
-        if own := [row for row in invoices if row["Au nom de"] == sponsor]:
+        own = [row for row in invoices if row["Au nom de"] == sponsor]
+        if own and not _is_untied(sponsor):
             _compare_with_invoices(drill, sponsor, register, own)
+
+
+def _is_untied(sponsor: str) -> bool:
+    """Return whether staff have said that an invoice of a sponsor is not that of its line."""
+    numbers = list(Invoice.objects.filter(customer_name=sponsor).values_list("number", flat=True))
+    untyings = AuditEntry.objects.filter(action="charter.untie_invoice").values_list("data", flat=True)
+    return any(data["invoice"] in numbers for data in untyings)
 
 
 def _compare_with_invoices(drill: Drill, sponsor: str, register: Page, invoices: list[Row]) -> None:
