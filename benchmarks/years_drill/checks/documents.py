@@ -67,9 +67,8 @@ def _check_document(drill: Drill, document: Document) -> None:
         drill.comparisons[document.kind] += 1
         if download(former) == digest:
             continue
-        if kept := next(
-            (link for link in _find_versions(staff, document.page) if download(link) == digest), ""
-        ):
+        links = [address, *_find_versions(staff, document.page)]
+        if kept := next((link for link in links if download(link) == digest), ""):
             versions[digest] = kept
         else:
             drill.report(f"{document.kind} has changed", f"{document.name}: {former}")

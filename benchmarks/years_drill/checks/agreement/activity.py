@@ -21,6 +21,8 @@ from benchmarks.years_drill.pages import url
 
 #: The label of each measure on the dashboard, by its label on the screen and in the export.
 MEASURES = {"Séances": "Séances de RCP", "Dossiers": "Dossiers présentés en RCP"}
+SEVERAL_ORGANS = "Plusieurs localisations"
+NO_SINGLE_ORGAN = "Sans localisation, ou en ayant changé"
 
 
 def _get_url(year: int, **query: str) -> str:
@@ -62,13 +64,18 @@ def _compare_totals(staff: Browser, year: int, meetings: list[Row]) -> None:
 
 
 def _compare_organs(staff: Browser, year: int, meetings: list[Row]) -> None:
-    """Compare the cases of each organ. The meeting of a board that has several counts for each."""
+    """Compare the cases of each organ.
+
+    The screen compares periods board by board, so it sets apart one whose organs changed within the year.
+    Only the total can then agree.
+    """
     exported: dict[str, Decimal] = defaultdict(Decimal)
     for row in meetings:
-        for organ in filter(None, row["Localisations"].split(", ")):
-            exported[organ] += parse_number(row["Dossiers"])
-    compare(
-        staff.drill,
-        Figure.ACTIVITY_BY_ORGAN,
-        {"the export": exported, "the screen": read_organs(staff, year)},
-    )
+        organs = row["Localisations"] or NO_SINGLE_ORGAN
+        exported[SEVERAL_ORGANS if ", " in organs else organs] += parse_number(row["Dossiers"])
+    shown = read_organs(staff, year)
+    if NO_SINGLE_ORGAN in shown:
+        totals = {"the export": sum(exported.values()), "the screen": sum(shown.values())}
+        compare_values(staff.drill, Figure.ACTIVITY_BY_ORGAN, f"all organs, {year}", totals)
+    else:
+        compare(staff.drill, Figure.ACTIVITY_BY_ORGAN, {"the export": exported, "the screen": shown})

@@ -14,6 +14,7 @@ from benchmarks.years_drill.pages import Page, url
 
 CLOSING_TABLES = ("Balance âgée", "Mouvements du compte clients", "Totaux par compte")
 REOPENING = "finance_reopen_year"
+PAST_CORRECTION = "tumorboard:corriger-le-passe"
 #: The actions that correct who was a member, or rename a college, and ask for no date.
 MEMBER_CORRECTIONS = (
     "college:edit",
@@ -40,7 +41,8 @@ def check_closed_years(drill: Drill) -> None:
         if meetings := activity.read_meetings(staff, year):
             # A late or withdrawn upload changes the meetings, and with them the figures.
             counts = sorted((row["Date"], row["Identifiant de la RCP"], row["Dossiers"]) for row in meetings)
-            read_again(drill, Figure.CLOSED_ACTIVITY, year, activity.read_organs(staff, year), basis=counts)
+            basis = (counts, drill.performed[PAST_CORRECTION])
+            read_again(drill, Figure.CLOSED_ACTIVITY, year, activity.read_organs(staff, year), basis=basis)
 
 
 def _read_accounts(staff: Browser, closing: Page, year: int) -> dict[str, object]:
