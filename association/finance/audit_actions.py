@@ -15,7 +15,7 @@ audit.register(
         "finance.record": "Saisie",
         "finance.allocate": "Paiement",
         "finance.deallocate": "Paiement retiré",
-        "finance.keep_refund_owed": "Somme remboursée, de nouveau due",
+        "finance.keep_refund_owed": "Montant remboursé, de nouveau dû",
         "finance.cancel": "Paiement annulé",
         "finance.export": "Export comptable",
         "finance.close_year": "Clôture de l’exercice",

@@ -60,6 +60,9 @@ class Anything:
     def __int__(self):
         return 1
 
+    def __round__(self, digits):
+        return 1
+
     def __ge__(self, other):
         return False
 

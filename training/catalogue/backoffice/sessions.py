@@ -480,6 +480,7 @@ class SessionViewSet(EventScopeViewSet):
     search_fields = ("course__search_text", "city")
     search_numbers = (Number.stored_in("code"), Number.stored_in("dpc__number"))
     search_order = 45
+    search_detail_count = 3  # Only the list works out the status.
     select_related = ("course", "department")
     ordering = ("rank", "starts_at", "pk")
     index_view_class = SessionIndexView

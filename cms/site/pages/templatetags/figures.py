@@ -4,7 +4,7 @@ from decimal import Decimal
 
 from django import template
 
-from cms.core.french import euros, format_hours, round_to_cents
+from cms.core.french import euros, format_hours
 from cms.site.pages.templatetags.typography import NARROW_NBSP, NO_BREAK_SPACE
 
 register = template.Library()
@@ -22,7 +22,7 @@ def figure(number: int | float | Decimal | None) -> str:
 @register.filter
 def money(amount: Decimal | int | None) -> str:
     """Format euros without their sign, and with both digits of the cents if there are any: 80, or 12,50."""
-    return exact_figure(None if amount is None else round_to_cents(amount))
+    return exact_figure(None if amount is None else round(amount, 2))
 
 
 @register.filter
