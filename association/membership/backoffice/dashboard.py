@@ -189,9 +189,8 @@ def count_members(today: date) -> overview.Figure:
 def count_paid_dues(today: date) -> overview.Figure:
     """Compare the paid dues of a year with those of the year before that were paid by the same date."""
     year = get_working_year(today)
-    dues = Due.objects.filter(year=year)
-    paid = [Q(pk__in=dues.in_state(DueState.PAID, on=day)) for day in overview.get_past_months(today)]
-    curve = overview.count_each(dues, paid)
+    settled = Due.objects.filter(year=year).list_settlement_days(today)
+    curve = [len([day for day in settled if day <= month]) for month in overview.get_past_months(today)]
     previous = Due.objects.filter(year=year - 1).in_state(DueState.PAID, on=today - overview.ONE_YEAR).count()
     query = {"year": year, "state": DueState.PAID}
     url = reverse("due:index", query=query)

@@ -4,8 +4,8 @@ from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING, Self
 
-from django.db.models import Case, F, Q, Value, When
-from django.db.models.functions import Coalesce
+from django.db.models import Case, F, Max, Q, Value, When
+from django.db.models.functions import Coalesce, Greatest
 
 from association.finance.models import Invoice
 from association.finance.querysets import Balance, build_balance, round_sum
@@ -46,6 +46,19 @@ class DueQuerySet(BaseQuerySet):
         self, *states: DueState, on: date | None = None
     ) -> DueQuerySet[WithAnnotations[Due, DueBalance]]:
         return self.with_balance(on).filter(state__in=states)
+
+    def list_settlement_days(self, on: date) -> list[date]:
+        """Return, for each due that is paid on that date, the day of its last payment, or `date.min`."""
+        last_days = [
+            Max(
+                f"{path}__payment__received_on",
+                filter=Q((f"{path}__payment__cancelled_on", None)),
+                default=date.min,
+            )
+            for path in ("invoice__allocations", "invoice__earlier_invoices__allocations")
+        ]
+        paid = self.filter(pk__in=self.in_state(DueState.PAID, on=on).values("pk"))
+        return list(paid.annotate(day=Greatest(*last_days)).values_list("day", flat=True))
 
     def to_call(self) -> Self:
         """Return the dues that await their call, except those of a year that begins after the membership."""

@@ -1,6 +1,6 @@
 """Tests of what becomes of the dues of a member that leaves."""
 
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
@@ -251,3 +251,14 @@ def test_due_left_on_an_absorbed_member_is_transferred_afterwards_once(member, c
     assert effects.actions == ["finance.issue", "finance.credit", "finance.issue", "membership.call_due"]
     with pytest.raises(BusinessRuleError, match="absorbée"):
         transfer_due(due=called)
+
+
+def test_transferred_due_is_settled_on_the_day_of_its_last_payment_on_either_call(member):
+    days = [today() - timedelta(days=count) for count in (30, 20)]
+    due = call_due(due=create_due(member, 365, 2025), send=False)
+    pay(due.invoice, amount=65, received_on=days[1])
+    absorb(member)
+    cancel_payment(payment=pay(reload_due(due).invoice), reason="Erreur")
+    assert Due.objects.list_settlement_days(today()) == []
+    pay(reload_due(due).invoice, received_on=days[0])
+    assert Due.objects.list_settlement_days(today()) == [days[1]]
