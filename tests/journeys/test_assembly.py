@@ -399,7 +399,9 @@ def declare_officers(secretary, newcomer, assert_accessible) -> None:
     details = {"Profession": "Directrice", "Nationalité": "Française", "Adresse": "3 rue Haute, Albi"}
     newcomer.submit("Enregistrer", details)
     assert_accessible(newcomer.page, fits=True)
-    declaration = download(secretary, "Télécharger le dossier")
+    with secretary.page.expect_download() as file:
+        secretary.click("Télécharger le dossier")
+    declaration = read_pdf(file.value.path().read_bytes())
     assert "Entrée en fonction Anne Amiel" in declaration
     assert "QUERCY Anne Présidente" in declaration
     assert "3 rue Haute" in declaration

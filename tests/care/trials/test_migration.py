@@ -25,6 +25,7 @@ def test_services_that_share_a_number_become_one_trial_and_their_links_still_wor
         [("care", "0011_carry_trials_over"), ("wagtailredirects", "0008_add_verbose_name_plural")]
     )
     with connection.schema_editor() as editor:
+        loader.get_migration("care", "0018_remove_former_centre").unapply(state, editor)
         loader.get_migration("care", "0012_remove_trial_fields_of_services").unapply(state, editor)
     services = state.apps.get_model("care", "CareService").objects
     services.filter(pk=first.pk).update(kind="essais", trial_number="NCT 90000001")
