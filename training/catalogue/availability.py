@@ -87,8 +87,8 @@ def _count_tickets_left(session_ids: Collection[int], now: datetime) -> dict[int
         if not public or any(kind.capacity is None for kind in public):
             continue
         free = get_seats_on_sale(session)
-        for ticket in taken[session.pk]:
-            free.take(ticket)
+        for ticket_id in taken[session.pk]:
+            free.take(ticket_id)
         free.reserve(awaited[session.pk])
         tickets_left = sum(free.by_ticket[kind.pk] for kind in public)
         counts[session.pk] = tickets_left if free.total is None else min(tickets_left, free.total)

@@ -20,7 +20,7 @@ def figure(number: int | float | Decimal | None) -> str:
 
 
 @register.filter
-def money(amount: Decimal | int | None) -> str:
+def money(amount: Decimal | None) -> str:
     """Format euros without their sign, and with both digits of the cents if there are any: 80, or 12,50."""
     return exact_figure(None if amount is None else round(amount, 2))
 
