@@ -1,8 +1,10 @@
 """The personal links of an invoice."""
 
 from collections.abc import Iterator
+from datetime import timedelta
 
 from django.db.models import QuerySet
+from django.utils import timezone
 
 from association.finance.card.models import MAX_READ_DELAY
 from association.finance.models import Invoice
@@ -12,13 +14,16 @@ from association.people.models import Person
 from association.people.organisation_links import Role, get_contact_emails, get_record_keepers
 from cms.links.tokens import PersonalLink, Recipient
 
+#: It covers the time to pay and a first reminder, which brings a new link.
+MAX_AGE_WITHOUT_READER = timedelta(days=90)
+
 
 class InvoiceLink(PersonalLink[Invoice]):
     """The link that shows one invoice and lets anybody pay it.
 
     Made for a representative or a contact of the customer or of its successor, it lasts as long as they are
     one. Without such a reader, it is for the person who is invoiced, or for the address that was given with
-    the invoice.
+    the invoice. If there is neither, nobody can tell when its holder leaves, so it expires.
     """
 
     purpose = "finance.invoice"
@@ -38,6 +43,11 @@ class InvoiceLink(PersonalLink[Invoice]):
             yield from _get_readers(organisation)
             if successor := get_successors().get(organisation):
                 yield from _get_readers(successor)
+
+    def is_valid(self) -> bool:
+        if self.recipient or self.target.email or not self.target.organisation_id:
+            return True
+        return timezone.now() - self.issued_at <= MAX_AGE_WITHOUT_READER
 
 
 def _get_readers(organisation: Organisation) -> Iterator[Recipient]:

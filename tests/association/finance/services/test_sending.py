@@ -1,6 +1,7 @@
 """Tests of who is e-mailed an invoice, and of what the e-mail says."""
 
 import re
+from datetime import timedelta
 from decimal import Decimal
 
 import pytest
@@ -21,6 +22,7 @@ from cms.core.errors import BusinessRuleError
 from tests.association.finance.factories import IBAN, make_invoice, pay, reload_invoice, set_finance_settings
 from tests.association.finance.rows import create_credit_note, create_invoice, create_payment
 from tests.association.row_factories import create_member
+from tests.clock import advance_clock
 from tests.effects import record_effects
 from tests.factories import create_person
 
@@ -126,6 +128,17 @@ def test_invoice_cancelled_before_it_leaves_stays_with_its_credit_note(
         store_and_send_invoice.call(invoice.pk)
     assert effects.emails == [("finance.invoice", ADDRESS)] * email_count
     assert any("ne le payez pas" in " ".join(row.text.split()) for row in effects.messages) == is_paid
+
+
+def test_link_that_names_no_reader_expires_unless_the_invoice_has_its_own_address():
+    hospital = create_member(billing_email="compta@ch.invalid")
+    invoice = create_invoice(organisation=hospital)
+    addressed = create_invoice(organisation=hospital, email=ADDRESS)
+    links = [InvoiceLink(invoice), InvoiceLink(invoice, "compta@ch.invalid"), InvoiceLink(addressed)]
+    advance_clock(timedelta(days=89))
+    assert all(InvoiceLink.load(link.token) for link in links)
+    advance_clock(timedelta(days=2))
+    assert [InvoiceLink.load(link.token) is not None for link in links] == [False, True, True]
 
 
 def test_link_of_each_contact_ends_with_their_role():
