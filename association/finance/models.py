@@ -130,6 +130,8 @@ class Invoice(CustomerRecord):
     )
     #: The year of the dues or of the training. Income of a later year than the invoice's is deferred.
     income_year = models.PositiveSmallIntegerField("exercice du produit", null=True)
+    #: A grant or a gift buys nothing, so its income has an account of its own.
+    is_grant = models.BooleanField("subvention ou don", default=False)
     reason = models.CharField("motif", max_length=300, blank=True)
     #: Its e-mail was left to the worker, which has not sent it.
     awaits_email = models.BooleanField("e-mail en attente", default=False)
@@ -186,6 +188,11 @@ class Invoice(CustomerRecord):
         if self.source != Source.DUES or self.is_credit_note:
             return False
         return self.outstanding > 0
+
+    @property
+    def income_role(self) -> str:
+        """The account of its income: a field of FinanceSettings, less "_account"."""
+        return "grant" if self.is_grant else self.source
 
     @property
     def title(self) -> str:
@@ -487,7 +494,14 @@ def account_number_field(label: str, default: str) -> models.CharField:
 
 class FinanceSettingsForm(ModuleFieldsMixin, WagtailAdminModelForm):
     fields_by_module = {
-        Module.TRAINING: ("training_payment_days", "quote_days", "vat", "event_vat", "training_account")
+        Module.TRAINING: (
+            "training_payment_days",
+            "quote_days",
+            "vat",
+            "event_vat",
+            "training_account",
+            "grant_account",
+        )
     }
 
 
@@ -544,6 +558,7 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
     cash_account = account_number_field("caisse", "530000")
     dues_account = account_number_field("cotisations", "756000")
     training_account = account_number_field("formations", "706000")
+    grant_account = account_number_field("subventions et dons", "740000")
     other_account = account_number_field("autres produits", "708000")
     vat_account = account_number_field("TVA collectée", "445710")
     write_off_account = account_number_field("pertes sur créances", "654000")
@@ -567,6 +582,7 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
                 "cash_account",
                 "dues_account",
                 "training_account",
+                "grant_account",
                 "other_account",
                 "vat_account",
                 "write_off_account",

@@ -132,7 +132,7 @@ class ClosingView(YearMixin, ReportView):
             "deferred": lines.filter(role="deferred_income"),
             # The entries of imported history and of earlier versions may have booked it as income.
             "undeferred": lines.filter(
-                role__in=Source.values, entry__reference__in=in_advance.values("number")
+                role__in=[*Source.values, "grant"], entry__reference__in=in_advance.values("number")
             ),
             "imported": lines.exclude(role="customer").filter(entry__journal=Journal.HISTORY),
         }

@@ -108,7 +108,7 @@ def reverse_documents(
 
 
 def post_invoice(invoice: Invoice) -> None:
-    """Post an invoice or a credit note. Its income goes to the account `<source>_account` of the settings.
+    """Post an invoice or a credit note. Its income goes to the account of its `income_role`.
 
     Income of a later year waits on the account of deferred income, which a second entry empties on the first
     day of that year. A credit note follows its invoice.
@@ -120,20 +120,20 @@ def post_invoice(invoice: Invoice) -> None:
     is_deferred = not invoice.is_imported and (income_year or 0) > get_booking_date(invoice.issued_on).year
     net = invoice.sign(invoice.total - invoice.vat)
     vat = invoice.sign(invoice.vat)
-    income_role = "deferred_income" if is_deferred else invoice.source
+    income_role = "deferred_income" if is_deferred else invoice.income_role
     lines = _lines({income_role: -net, "vat": -vat})
     label = f"{invoice} ({invoice.subject})" if invoice.source == Source.DUES else str(invoice)
     journal = Journal.HISTORY if invoice.is_imported else Journal.SALES
     lines.append(_customer_line(invoice.corrected_invoice or invoice, net + vat))
     _post_for(invoice, journal, invoice.issued_on, label, lines)
     if income_year and is_deferred:
-        lines = _lines({"deferred_income": net, invoice.source: -net})
+        lines = _lines({"deferred_income": net, invoice.income_role: -net})
         _post_for(invoice, Journal.OTHER, date(income_year, 1, 1), f"Produit de l’exercice {label}", lines)
 
 
 def get_booked_income_year(invoice: Invoice) -> int | None:
     """Return the year in which the journal counts a document's income, or None if it counts none."""
-    lines = JournalLine.objects.filter(entry__reference=invoice.number, role=invoice.source)
+    lines = JournalLine.objects.filter(entry__reference=invoice.number, role=invoice.income_role)
     sums = lines.values_list("entry__booked_on__year").annotate(sum=round_sum(Sum("amount"))).order_by()
     return next((year for year, amount in sums if amount), None)
 
@@ -146,7 +146,7 @@ def post_income_move(invoice: Invoice, from_year: int, to_year: int) -> None:
     day = min(max(today(), date(first_year, 1, 1)), date(first_year, 12, 31))
     label = f"Changement d’exercice {invoice}"
     for on, amount in ((day, deferred), (date(last_year, 1, 1), -deferred)):
-        lines = _lines({invoice.source: amount, "deferred_income": -amount})
+        lines = _lines({invoice.income_role: amount, "deferred_income": -amount})
         _post_for(invoice, Journal.OTHER, on, label, lines)
 
 

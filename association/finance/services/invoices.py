@@ -66,6 +66,7 @@ COPIED_FIELDS = (
     "reply_to",
     "vat_regime",
     "income_year",
+    "is_grant",
 )
 
 
@@ -85,6 +86,7 @@ def issue_invoice(
     in_background: bool = False,
     imported: bool = False,
     income_year: int | None = None,
+    is_grant: bool = False,
     replaces: Sequence[Invoice] = (),
     user: User | None = None,
 ) -> Invoice:
@@ -123,6 +125,7 @@ def issue_invoice(
         due_on=due_on,
         vat_regime=vat_regime,
         income_year=income_year,
+        is_grant=is_grant,
         seller=describe_invoice_seller(settings),
     )
     if own := [old for old in replaces if invoice.has_same_customer(old)]:

@@ -133,6 +133,7 @@ def invoice_line(
         reply_to=course.contact_email,
         vat_regime=vat_regime,
         income_year=get_income_year(line.charter),
+        is_grant=line.category == FundingLine.Category.GRANT,
         in_background=bool(earlier),  # Its PDF and its e-mail must know the payments that are carried over.
         replaces=[old for old in earlier if old.is_cancelled and not old.replaced_by_id],
         user=user,

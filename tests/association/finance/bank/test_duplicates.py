@@ -1,8 +1,10 @@
 """Tests of the lines of a statement that may already have been imported."""
 
 from decimal import Decimal
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 
 from association.finance.bank import services
 from association.finance.bank.duplicates import find_possible_originals
@@ -10,7 +12,7 @@ from association.finance.bank.rules import Transaction, get_new_transactions
 from association.finance.bank.statement_import import import_statement
 from association.finance.models import BankLine
 from tests.association.finance.factories import make_bank_line, make_invoice, make_statement
-from tests.association.finance.rows import ago
+from tests.association.finance.rows import ago, create_line, create_payment
 
 LABEL = "VIR SEPA CLINIQUE DES ORMEAUX F2027-0001"
 
@@ -58,3 +60,16 @@ def test_reworded_transfer_is_not_a_sure_match_for_the_rest_of_its_invoice():
     [match] = services.match_lines([second])
     assert (counts.doubtful, second.possible_original) == (1, first)
     assert (match.is_exact, match.suggestions[0][0].number) == (False, invoice.number)
+
+
+@pytest.mark.django_db
+def test_upgrade_doubts_a_pending_line_that_may_repeat_an_earlier_one():
+    first = create_line(200, LABEL, payments=[create_payment(amount=200)])
+    again = create_line(200, "VIREMENT RECU DE CLINIQUE DES ORMEAUX MOTIF F2027-0001")
+    create_line(200, "VIR SEPA CLINIQUE DES TILLEULS")
+    create_line(200, LABEL, is_ignored=True)
+    import_module("association.finance.migrations.0022_grants_and_pending_lines").doubt_pending_lines(
+        apps, None
+    )
+    doubted = BankLine.objects.exclude(possible_original=None)
+    assert list(doubted.values_list("pk", "possible_original")) == [(again.pk, first.pk)]

@@ -249,6 +249,13 @@ def test_missing_address_is_asked_once_and_a_gift_bears_no_vat(stand):
     assert reload(stand.funder).address == ADDRESS
 
 
+def test_grant_and_its_credit_note_are_not_booked_as_sales(stand):
+    invoice = invoicing.invoice_line(line=update(stand, category="grant"))
+    issue_credit_note(invoice=invoice, reason="Réduction", amount=Decimal(400), send=False)
+    income = JournalLine.objects.filter(account__startswith="7").order_by("pk")
+    assert list(income.values_list("account", "amount")) == [("740000", -2400), ("740000", 400)]
+
+
 def test_unsigned_line_gift_in_kind_and_seats_are_not_invoiced(stand):
     with refused("pas encore signé"):
         invoicing.invoice_line(line=add_funding_line(stand.charter.course, stand.funder))
