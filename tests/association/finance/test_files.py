@@ -8,7 +8,6 @@ import pytest
 from django.apps import apps
 from django.test import TransactionTestCase
 
-from association.finance import documents
 from association.finance.models import Invoice, Payment
 from association.finance.services.chorus_pro import correct_references
 from association.finance.services.deletion import delete_invoices
@@ -17,6 +16,7 @@ from association.finance.services.invoices import issue_credit_note
 from association.finance.services.payments import cancel_payment
 from association.finance.services.sending import resend_invoice
 from association.organisations.services.contacts import set_billing_email
+from cms.documents import services
 from cms.documents.models import IssuedDocument
 from cms.documents.services import store_missing_documents
 from cms.mail.models import Attachment, Message
@@ -137,5 +137,5 @@ class FileRaces(TransactionTestCase):
             invoice = make_invoice()
             store = partial(store_invoice_pdf, invoice=invoice)
             with locks():
-                outcomes = run_race(store, store, before=[(documents, "get_seller")])
+                outcomes = run_race(store, store, before=[(services, "ContentFile")])
             assert (outcomes, invoice.issued_documents.count()) == ([first_outcome, "done"], 1)
