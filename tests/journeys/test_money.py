@@ -302,8 +302,11 @@ def test_closed_year_stays_the_same_through_the_next_one(on, create_staff_user):
     desk.check_screen()
     debtors = read_debtors(desk)
     old = "91 jours à 1 an"
+    # The time to pay of the public hospitals has not begun: nobody has deposited their calls.
+    to_deposit = "À déposer sur Chorus Pro"
+    hospitals = [(AUCH, to_deposit, 500), (AUCH, to_deposit, 500), (DAX, to_deposit, 800)]
     assert [row for row in debtors if row[1] != "Non échu"] == sorted(
-        [(AUCH, old, 500), (PINS, old, 350), (OCEANE, old, 350), (SPONSOR, old, 1200)]
+        [*hospitals, (PINS, old, 350), (OCEANE, old, 350), (SPONSOR, old, 1200)]
     )
     desk.sees("2 350,00 € sont en produits constatés d’avance", "solde de départ de 350,00 €")
     # 512 is the sum of the statements. 411 lacks the 350 € owed for 2026, which the accountant already had.
