@@ -6,9 +6,8 @@ from urllib.parse import urlencode
 
 from django.utils import timezone
 
-from association.finance.models import Invoice
+from association.finance.models import Invoice, InvoiceLine
 from benchmarks.years_drill.checks.agreement.figures import Figure, compare, compare_values
-from benchmarks.years_drill.checks.erasure import find_erased_people
 from benchmarks.years_drill.checks.screens import (
     Row,
     add_up,
@@ -62,7 +61,8 @@ def _read_seats_bars(record: Page, unnamed: Decimal) -> Decimal:
 def check_orders(drill: Drill) -> None:
     """Compare whom the payer's proof names, once it is ready, with its invoices and the page of the order."""
     # An invoice keeps the name of an erased person, and nothing else does.
-    erased = set().union(*find_erased_people(drill).values())
+    lines = InvoiceLine.objects.filter(seat__isnull=False, seat__registration__person=None)
+    erased = " ".join(lines.values_list("label", flat=True)).lower()
     for link, ordered_names in get_memory(drill).orders.items():
         names = [name for name in ordered_names if name.lower() not in erased]
         office = drill.visitor()
