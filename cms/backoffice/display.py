@@ -18,6 +18,7 @@ from wagtail.admin.ui.tables import Column, NumberColumn
 
 from cms.backoffice.link_permissions import can_view_model
 from cms.core.french import euros, french_date
+from cms.core.typed_links import format_dialled_number
 from cms.documents.cell_text import format_cell, to_site_timezone
 
 #: A count, an amount, a share or « 12 / 20 », as this project writes them. A year or a SIRET does not match.
@@ -105,6 +106,13 @@ def link(label: str, url: str) -> str:
 def mailto(email: str | None) -> str:
     """Return a `mailto:` link, or "" if the e-mail address is empty."""
     return format_html('<a href="mailto:{}">{}</a>', email, email) if email else ""
+
+
+def phone_link(number: str | None) -> str:
+    """Return a `tel:` link that is never wrapped, or "" if the number is empty."""
+    if not number:
+        return ""
+    return link(number.replace(" ", "\u00a0"), f"tel:{format_dialled_number(number)}")
 
 
 class Tone(StrEnum):

@@ -32,6 +32,7 @@ DISCOVERED_MODULES = {
     "first_steps": "what a new network does first, on the home page of the back office (cms.backoffice)",
     "feed": "a feed in RSS and JSON (cms.site.pages.syndication.feed_items)",
     "health_checks": "what /health/ looks at (cms.ops.jobs.health)",
+    "involvements": "how a person or an organisation takes part (association.involvements)",
     "mail_audiences": "whom the « Écrire » screen can write to (association.correspondence)",
     "mail_kinds": "kinds of messages (cms.mail.kinds)",
     "espace_menu": "the menu and the cards of Mon espace (association.people.espace)",

@@ -55,3 +55,12 @@ def _strip_punctuation(address: str) -> str:
         if last not in OPENING_BRACKETS or address.count(last) <= address.count(OPENING_BRACKETS[last]):
             return address
         address = address[:-1]
+
+
+def format_dialled_number(number: str) -> str:
+    """Format a phone number for a tel: link, in international format if it is French, without extension."""
+    digits = re.sub(r"\D", "", str(number).partition(" poste ")[0])
+    if len(digits) == 10 and digits.startswith("0"):
+        return "+33" + digits[1:]
+    is_international = str(number).strip().startswith("+") or digits.startswith("33")
+    return f"+{digits}" if is_international else digits

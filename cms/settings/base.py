@@ -59,6 +59,7 @@ INSTALLED_APPS = [
     "cms.site.editorial.apps.EditorialConfig",
     "cms.site.wordpress.apps.WordPressConfig",
     "cms.ops.full_export.apps.FullExportConfig",
+    "association.involvements.apps.InvolvementsConfig",
     "association.custom_fields.apps.CustomFieldsConfig",
     "association.merging.apps.MergingConfig",
     "association.organisations.apps.OrganisationsConfig",

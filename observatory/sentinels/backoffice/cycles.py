@@ -10,17 +10,16 @@ from django.contrib import messages
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
-from django.utils.html import format_html, format_html_join
+from django.utils.html import format_html_join
 from django.utils.safestring import mark_safe
 from wagtail.admin.ui.tables import Column
 
-from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, status_tag, tone_by
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, phone_link, status_tag, tone_by
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import format_count, french_date
-from cms.site.pages.templatetags.typography import tel
 from observatory.forwarding.backoffice import ForwardToAuthorityView, get_forwarding_sections
 from observatory.models import Answer, Cycle, Difficulty, ObservatoryPage, Sentinel
 from observatory.sentinels import rules, services
@@ -193,16 +192,7 @@ def format_phone_contacts(sentinels: Iterable[Sentinel], organisation: Organisat
     return format_html_join(
         mark_safe("<br>"),
         "{} {}",
-        (
-            (
-                name,
-                format_html('<a href="tel:{}">{}</a>', tel(phone), phone.replace(" ", "\u00a0"))
-                if phone
-                else "",
-            )
-            for name, phone in lines
-            if phone or name != "Standard"
-        ),
+        ((name, phone_link(phone)) for name, phone in lines if phone or name != "Standard"),
     )
 
 

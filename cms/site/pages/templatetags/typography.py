@@ -107,9 +107,5 @@ def phone(number: str) -> str:
 
 @register.filter
 def tel(number: str) -> str:
-    """Format a phone number for a tel: link, in international format if it is French, without extension."""
-    digits = _digits(str(number).partition(" poste ")[0])
-    if len(digits) == 10 and digits.startswith("0"):
-        return "+33" + digits[1:]
-    is_international = str(number).strip().startswith("+") or digits.startswith("33")
-    return f"+{digits}" if is_international else digits
+    """Format a phone number for a tel: link."""
+    return typed_links.format_dialled_number(number)

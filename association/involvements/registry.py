@@ -1,0 +1,230 @@
+"""The declaration of an involvement: one way in which a person or an organisation takes part.
+
+A declaration reads a table of its own app, and stores nothing. Each app writes its own in `involvements.py`:
+
+    @register
+    class Loans(Involvement[Loan]):
+        code = "loan"
+        label = "Prêts"
+        model = Loan
+        permissions = ("loans.view_loan",)
+        person = ("borrower",)
+        start = "lent_on"
+
+        def describe(self, row, reading):
+            return Sentence(f"Prêt : {row.equipment}")
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from django.core.exceptions import ImproperlyConfigured
+from django.db.models import Model, Q, QuerySet, TextChoices
+from django.utils.html import format_html
+
+from cms.core.dated import ends_after_q, today
+from cms.core.modules import is_available
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+PERSON = "people.Person"
+ORGANISATION = "organisations.Organisation"
+
+
+class Topic(TextChoices):
+    """A choice of the thread's filter, which gathers several involvements."""
+
+    NOTES = "notes", "Notes"
+    EMAILS = "e-mails", "E-mails"
+    MEETINGS = "reunions", "Réunions"
+    TRAINING = "formations", "Formations"
+    INVOICES = "factures", "Factures"
+    ALERTS = "alertes", "Alertes"
+    MEMBERSHIP = "adhesion", "Adhésion"
+    ROLES = "fonctions", "Fonctions"
+    CARE = "soins", "Offre de soins"
+    OTHER = "autres", "Autres"
+    CHANGES = "modifications", "Modifications"
+
+
+class Line(TextChoices):
+    """One of the five lines on which a record opens."""
+
+    CALL = "call", "Qui appeler"
+    OWED = "owed", "Reste dû"
+    SEATS = "seats", "Sièges"
+    GROUPS = "groups", "Groupes"
+    OPEN = "open", "À suivre"
+
+
+@dataclass(frozen=True)
+class Action:
+    """A link to something that the user may do."""
+
+    label: str
+    url: str
+
+
+@dataclass(frozen=True)
+class Sentence:
+    """What is said of one row, in French. Each text is escaped, unless it comes from `format_html()`.
+
+    Attributes:
+        text: The fact, without its date, with a link to the row's own screen.
+        details: More lines, such as the text of a note.
+        status: The result of `status_tag()`.
+        actions: What the user may do to this row.
+    """
+
+    text: str
+    details: Sequence[str] = ()
+    status: str = ""
+    actions: Sequence[Action] = ()
+
+
+@dataclass(frozen=True)
+class Reading:
+    """A record, which is a person or an organisation, and the user who reads it."""
+
+    record: Any
+    user: User
+
+    @property
+    def is_person(self) -> bool:
+        return self.record._meta.label == PERSON
+
+    @cached_property
+    def keys_with_sites(self) -> list[int]:
+        """The primary keys of the organisation and of its sites."""
+        return [self.record.pk, *self.record.sites.order_by().values_list("pk", flat=True)]
+
+
+class Involvement[Row: Model]:
+    """The base class of the declarations. It is off while the module of its class or of its model is.
+
+    Attributes:
+        code: The name of the involvement, which never changes.
+        label: Its French name, in the plural.
+        permissions: A user needs one of these, as on the screens of the app itself.
+        person: The lookups from a row to a person. They may name annotations of `get_rows()`.
+        organisation: The same for an organisation.
+        includes_sites: Whether the record of a legal entity shows the rows of its sites.
+        start: The lookup of the date, or the time, of the row. Without one, it is not in the thread.
+        end: The lookup of the exclusive end date, if a row lasts. The thread then tells its end too.
+        recorded_at: The lookup of a time that orders the rows of one day, if `start` is a date.
+        line: The line of the record that sums up the current rows.
+        position: The rank of the involvement within its line and its topic, lowest first.
+        related: What `describe()` reads, for `select_related()`.
+        prefetched: The same for `prefetch_related()`.
+        covers: The other fields that it accounts for to the system check, as "app_label.Model.field".
+    """
+
+    code: str
+    label: str
+    model: type[Row]
+    permissions: tuple[str, ...]
+    topic: Topic = Topic.OTHER
+    person: tuple[str, ...] = ()
+    organisation: tuple[str, ...] = ()
+    includes_sites = True
+    start = ""
+    end = ""
+    recorded_at = ""
+    line: Line | None = None
+    position = 50
+    related: tuple[str, ...] = ()
+    prefetched: tuple[str, ...] = ()
+    covers: tuple[str, ...] = ()
+
+    def get_rows(self) -> QuerySet[Row]:
+        """Return the rows of every record. Keep it light: `prepare()` adds what only sentences need."""
+        return self.model._default_manager.all()
+
+    def get_paths(self, reading: Reading) -> tuple[str, ...]:
+        return self.person if reading.is_person else self.organisation
+
+    def is_readable(self, reading: Reading) -> bool:
+        """Return whether the user may know of this involvement on this record."""
+        return any(reading.user.has_perm(permission) for permission in self.permissions)
+
+    def filter_readable(self, rows: QuerySet[Row], user: User) -> QuerySet[Row]:
+        """Filter to the rows that the app's own screens show to a user who has the permission."""
+        return rows
+
+    def filter_by_record(self, rows: QuerySet[Row], reading: Reading) -> QuerySet[Row]:
+        """Filter to the rows of the record."""
+        with_sites = self.includes_sites and not reading.is_person
+        keys = reading.keys_with_sites if with_sites else [reading.record.pk]
+        conditions = [(f"{path}__in", keys) for path in self.get_paths(reading)]
+        return rows.filter(Q(*conditions, _connector=Q.OR))
+
+    def get_current_filter(self) -> Q | None:
+        """Return the filter for the rows that are still held or still open, or None if no row lasts."""
+        return ends_after_q(today(), self.end) if self.end else None
+
+    def prepare(self, rows: QuerySet[Row], reading: Reading) -> QuerySet[Row]:
+        """Add to the rows all that their sentences read, so that no sentence makes a query."""
+        if self.related:
+            rows = rows.select_related(*self.related)
+        return rows.prefetch_related(*self.prefetched)
+
+    def describe(self, row: Row, reading: Reading) -> Sentence:
+        """Return the sentence of a row. It does not name the record on which it is read."""
+        raise NotImplementedError
+
+    def describe_end(self, row: Row, reading: Reading) -> Sentence:
+        """Return the sentence that tells the end of a row in the thread."""
+        return Sentence(format_html("Fin : {}", self.describe(row, reading).text))
+
+    def summarise(self, rows: Sequence[Row], reading: Reading) -> list[str]:
+        """Return the items of `line`, given the current rows. It is called even if there are none."""
+        return [self.describe(row, reading).text for row in rows]
+
+    def get_actions(self, reading: Reading) -> list[Action]:
+        """Return what the user may do beside the current rows, such as adding one."""
+        return []
+
+
+_involvements: dict[str, Involvement] = {}
+_exempt_fields: dict[str, str] = {}
+
+
+def register[Declaration: type[Involvement]](declaration: Declaration) -> Declaration:
+    """Register the decorated subclass of `Involvement`."""
+    if declaration.code in _involvements:
+        raise ImproperlyConfigured(f"The involvement {declaration.code} is declared twice.")
+    _involvements[declaration.code] = declaration()
+    return declaration
+
+
+def declare_no_involvement(*fields: str, reason: str) -> None:
+    """Declare that some fields refer to a person or an organisation, but tell nothing of their part.
+
+    Args:
+        fields: Their names, as "app_label.Model.field".
+        reason: The explanation in English, for developers.
+    """
+    _exempt_fields.update(dict.fromkeys(fields, reason))
+
+
+def get_exempt_fields() -> set[str]:
+    return set(_exempt_fields)
+
+
+def get_all_involvements() -> list[Involvement]:
+    """Return every declaration by position, including those of the modules that are off."""
+    return sorted(_involvements.values(), key=lambda involvement: involvement.position)
+
+
+def get_involvements() -> list[Involvement]:
+    """Return the declarations of the modules that are on, by position."""
+    return [
+        involvement
+        for involvement in get_all_involvements()
+        if is_available(involvement) and is_available(involvement.model)
+    ]

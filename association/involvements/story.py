@@ -1,0 +1,189 @@
+"""What the involvements tell of one record to one user: its five lines, its thread, and what it holds.
+
+One light query for each involvement gives the keys and the dates of its rows. Only the rows that are shown
+are then loaded, so the number of queries does not grow with the record.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from datetime import UTC, date, datetime
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from django.db.models import BooleanField, ExpressionWrapper, Model
+from django.utils import timezone
+
+from association.involvements.registry import (
+    Action,
+    Involvement,
+    Line,
+    Reading,
+    Sentence,
+    Topic,
+    get_involvements,
+)
+from cms.core.dated import get_last_day, today
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+#: The time of a row that has only a date. It comes before the other rows of its day.
+NO_TIME = datetime.min.replace(tzinfo=UTC)
+
+
+class Event(NamedTuple):
+    """The start or the end of a row, before the row is loaded. Its fields are in the order of the thread."""
+
+    day: date
+    moment: datetime
+    is_start: bool
+    key: Any
+    code: str
+
+
+@dataclass(frozen=True)
+class Entry:
+    """One entry of the thread."""
+
+    day: date
+    involvement: Involvement
+    row: Model
+    sentence: Sentence
+
+
+@dataclass(frozen=True)
+class Holding:
+    """The current rows of one involvement, and what the user may do beside them."""
+
+    involvement: Involvement
+    sentences: list[Sentence]
+    actions: list[Action]
+
+
+class Story:
+    """The involvements of a person or an organisation that a user may read."""
+
+    def __init__(self, record: Model, user: User) -> None:
+        self.reading = Reading(record, user)
+        self.involvements = {
+            involvement.code: involvement
+            for involvement in get_involvements()
+            if involvement.get_paths(self.reading) and involvement.is_readable(self.reading)
+        }
+        self._loaded: dict[str, dict[Any, Model]] = defaultdict(dict)
+
+    def count_by_topic(self) -> dict[Topic, int]:
+        """Return the number of entries of the thread under each topic that has any."""
+        counts = Counter(self.involvements[event.code].topic for event in self._events)
+        return {topic: counts[topic] for topic in Topic if counts[topic]}
+
+    def get_events(self, topic: Topic | None = None) -> list[Event]:
+        """Return the events of the thread, newest first. What has not happened yet is left out."""
+        if topic is None:
+            return self._events
+        return [event for event in self._events if self.involvements[event.code].topic == topic]
+
+    def get_entries(self, events: Iterable[Event]) -> list[Entry]:
+        """Return the entries of some events, such as one page of `get_events()`."""
+        events = list(events)
+        keys = defaultdict(list)
+        for event in events:
+            keys[event.code].append(event.key)
+        for code in keys:
+            self._load(code, keys[code])
+        entries = []
+        for event in events:
+            involvement = self.involvements[event.code]
+            row = self._loaded[event.code].get(event.key)
+            if row is None:
+                continue  # A colleague has just deleted it.
+            describe = involvement.describe if event.is_start else involvement.describe_end
+            entries.append(Entry(event.day, involvement, row, describe(row, self.reading)))
+        return entries
+
+    def get_lines(self) -> dict[Line, list[str]]:
+        """Return the items of each line. A line of which the user may read nothing is left out."""
+        items = defaultdict(list)
+        for involvement in self.involvements.values():
+            if involvement.line:
+                rows = self.get_current_rows(involvement)
+                items[involvement.line] += involvement.summarise(rows, self.reading)
+        return {line: items[line] for line in Line if line in items}
+
+    def get_holdings(self) -> list[Holding]:
+        """Return what the record holds today, or will hold, in the order of the topics."""
+        holdings = []
+        for involvement in sorted(self.involvements.values(), key=_get_topic_rank):
+            rows = self.get_current_rows(involvement)
+            sentences = [involvement.describe(row, self.reading) for row in rows]
+            actions = involvement.get_actions(self.reading)
+            if sentences or actions:
+                holdings.append(Holding(involvement, sentences, actions))
+        return holdings
+
+    def get_current_rows(self, involvement: Involvement) -> list[Model]:
+        """Return the current rows of an involvement, in the order of its `prepare()`."""
+        if involvement.get_current_filter() is None:
+            return []
+        keys = {dates["pk"] for dates in self._dates[involvement.code] if dates["is_current_row"]}
+        return list(self._fetch(involvement, keys).values())
+
+    @cached_property
+    def _dates(self) -> dict[str, list[dict[str, Any]]]:
+        return {code: self._read_dates(involvement) for code, involvement in self.involvements.items()}
+
+    def _read_dates(self, involvement: Involvement) -> list[dict[str, Any]]:
+        """Return the key and the dates of each row that the user may read, and whether it is current."""
+        is_current = involvement.get_current_filter()
+        if is_current is None and not involvement.start:
+            return []
+        rows = involvement.filter_by_record(involvement.get_rows(), self.reading)
+        rows = involvement.filter_readable(rows, self.reading.user)
+        columns = [name for name in (involvement.start, involvement.end, involvement.recorded_at) if name]
+        flags = {}
+        if is_current is not None:
+            flags["is_current_row"] = ExpressionWrapper(is_current, output_field=BooleanField())
+        return list(rows.order_by().values("pk", *columns, **flags))
+
+    @cached_property
+    def _events(self) -> list[Event]:
+        last_day = today()
+        events = {
+            event
+            for code, involvement in self.involvements.items()
+            if involvement.start
+            for event in _iter_events(involvement, self._dates[code])
+            if event.day < last_day or (event.is_start and event.day == last_day)
+        }
+        return sorted(events, reverse=True)
+
+    def _load(self, code: str, keys: Iterable[Any]) -> None:
+        self._fetch(self.involvements[code], set(keys) - self._loaded[code].keys())
+
+    def _fetch(self, involvement: Involvement, keys: set[Any]) -> dict[Any, Model]:
+        if not keys:
+            return {}
+        rows = involvement.prepare(involvement.get_rows().filter(pk__in=keys), self.reading)
+        fetched = {row.pk: row for row in rows}
+        self._loaded[involvement.code] |= fetched
+        return fetched
+
+
+def _get_topic_rank(involvement: Involvement) -> int:
+    return list(Topic).index(involvement.topic)
+
+
+def _iter_events(involvement: Involvement, rows: Iterable[dict[str, Any]]) -> Iterator[Event]:
+    zone = timezone.get_current_timezone()
+    for row in rows:
+        start = row[involvement.start]
+        if isinstance(start, datetime):
+            yield Event(start.astimezone(zone).date(), start, True, row["pk"], involvement.code)
+        elif start:
+            moment = row.get(involvement.recorded_at) or NO_TIME
+            yield Event(start, moment, True, row["pk"], involvement.code)
+        if end := row.get(involvement.end):
+            yield Event(get_last_day(end), NO_TIME, False, row["pk"], involvement.code)
