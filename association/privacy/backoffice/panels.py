@@ -1,25 +1,21 @@
-"""The dashboard panels of erasure requests and of the next purges, and a section of a person's page."""
+"""The dashboard panels of erasure requests and of the next purges."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
-from django.utils import timezone
 
-from association.people.backoffice import sections
 from association.privacy.models import NOTICE_DAYS, ErasureRequest
 from association.privacy.rules import format_time_left, is_request_urgent
 from association.privacy.services.expiring import STORED_COUNTS_NAME, count_expiring_people
 from association.privacy.services.requests import list_requests_with_mentions
 from cms.backoffice import dashboard
-from cms.backoffice.display import link_to_record
-from cms.backoffice.views.inspection import TableSection
 from cms.core import precomputed, shared_cache
 from cms.core.dated import today as this_day
 
 if TYPE_CHECKING:
-    from association.people.models import Person, User
+    from association.people.models import User
 
 
 @dashboard.register(permission="privacy.decide_erasurerequest", priority=dashboard.Priority.HIGH)
@@ -65,20 +61,3 @@ def expiring_people_panel(user: User) -> dashboard.DashboardPanel:
     lines = [(f"{label} : {count}", url) for label, count in counts.items() if count]
     title = f"Personnes effacées d’ici {NOTICE_DAYS} jours, sauf si vous les conservez"
     return dashboard.DashboardPanel(title, sum(counts.values()), url, lines)
-
-
-@sections.register_section
-def erasure_requests_section(person: Person, user: User) -> TableSection | None:
-    if not user.has_perm("privacy.view_erasurerequest"):
-        return None
-    rows = [
-        [
-            link_to_record(request),
-            timezone.localdate(request.requested_at),
-            request.get_state_display(),
-            request.due_on,
-        ]
-        for request in person.erasure_requests.all()
-    ]
-    headings = ["Demande", "Reçue le", "Statut", "Échéance"]
-    return TableSection("Demandes d’effacement", headings, rows, tab="Données personnelles") if rows else None
