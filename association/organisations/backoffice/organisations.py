@@ -14,28 +14,26 @@ from wagtail.admin.widgets.button import Button
 
 from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsPanel
 from association.custom_fields.lists import CustomColumnsMixin, TagView
+from association.involvements.backoffice import StoryMixin
 from association.organisations.backoffice.closures import ClosureView
 from association.organisations.backoffice.filters import OrganisationFilterSet
 from association.organisations.backoffice.notes import AddNoteView, DeleteNoteView
-from association.organisations.backoffice.sections import get_extra_sections
 from association.organisations.contact_details import CONTACT_DETAILS
 from association.organisations.forms import OrderYearMixin
-from association.organisations.models import CancerActivity, Department, Organisation
+from association.organisations.models import Department, Organisation
 from association.organisations.services import deletion
 from association.organisations.territory import department_codes, find_department
 from association.organisations.towns import find_department_for_town
 from cms.backoffice import detail_buttons
 from cms.backoffice.choosers import RecordChooserViewSet
-from cms.backoffice.display import link_to_record, mailto
+from cms.backoffice.display import mailto
 from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
 from cms.backoffice.views.inspection import (
-    SUMMARY_TAB,
     FieldsSection,
     Notice,
     RecordInspectView,
-    TableSection,
 )
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
@@ -226,7 +224,7 @@ TRACKING_FIELDS = [
 ]
 
 
-class OrganisationInspectView(RecordInspectView):
+class OrganisationInspectView(StoryMixin, RecordInspectView):
     """The detail page of an organisation. The menu opens the list view of association.membership."""
 
     tracking_fields = TRACKING_FIELDS
@@ -254,12 +252,12 @@ class OrganisationInspectView(RecordInspectView):
             )
         return notices
 
-    def get_sections(self):
+    def get_field_sections(self):
         organisation = self.object
         identifiers = [("Référence interne", "reference"), "finess", "siret", "rna"]
         if is_enabled(Module.BILLING):
             identifiers += ["service_code", ("N° d’engagement", format_order_number)]
-        sections = [
+        return [
             self.build_fields_section(
                 "Identité", ["display_name", "name", "short_name", "kind", "type", "parent"]
             ),
@@ -273,75 +271,8 @@ class OrganisationInspectView(RecordInspectView):
             ),
             self.build_fields_section("Coordonnées", CONTACT_FACTS),
             FieldsSection("Champs personnalisés", list(organisation.describe_custom_values().items())),
+            self.build_fields_section("Suivi", self.tracking_fields),
         ]
-        sections.append(licences_section(organisation))
-        tables = (self.sites_section(), self.contacts_section(), self.partnerships_section())
-        sections += [table for table in tables if table.rows or table.add_link]
-        sections += get_extra_sections(organisation, self.request.user)
-        sections.append(self.build_fields_section("Suivi", self.tracking_fields))
-        return sections
-
-    def sites_section(self) -> TableSection:
-        sites = self.object.sites.order_by("display_name").defer("notes", "search_text")
-        rows = [[link_to_record(site), site.town, site.finess or ""] for site in sites]
-        return TableSection("Sites", ["Nom", "Commune", "N° FINESS"], rows, tab=SUMMARY_TAB)
-
-    def contacts_section(self) -> TableSection:
-        rows = [
-            [
-                contact.get_role_display(),
-                contact.name,
-                contact.label,
-                contact.phone,
-                mailto(contact.email),
-                "Oui" if contact.public else "Non",
-            ]
-            for contact in self.object.contacts.all()
-        ]
-        headings = ["Rôle", "Nom", "Service ou fonction", "Téléphone", "Adresse e-mail", "Public"]
-        return TableSection("Contacts", headings, rows, tab=SUMMARY_TAB)
-
-    def partnerships_section(self) -> TableSection:
-        rows = [
-            [
-                link_to_record(partnership, partnership.get_kind_display()),
-                partnership.subject,
-                french_date(partnership.start_on),
-                french_date(partnership.last_day),
-            ]
-            for partnership in self.object.partnerships.all()
-        ]
-        return TableSection(
-            "Partenariats", ["Nature", "Objet", "Depuis le", "Jusqu’au"], rows, tab=SUMMARY_TAB
-        )
-
-
-def licences_section(organisation: Organisation) -> TableSection:
-    """Return the section of licensed cancer activities, those without an end date first."""
-    licences = organisation.licences.select_related("activity__parent")
-    rows = [
-        [
-            format_activity(licence.activity),
-            licence.number,
-            french_date(licence.start_on),
-            french_date(licence.last_day),
-            licence.source,
-        ]
-        for licence in sorted(licences, key=lambda row: row.end_on is not None)
-    ]
-    headings = ["Activité", "N° d’autorisation", "Depuis le", "Jusqu’au", "Source"]
-    return TableSection(
-        "Autorisations en cancérologie",
-        headings,
-        rows,
-        "Aucune autorisation enregistrée.",
-        tab="Offre de soins" if is_enabled(Module.DIRECTORIES) else "Autorisations",
-    )
-
-
-def format_activity(activity: CancerActivity) -> str:
-    """Return an activity's label prefixed by its parent's: « Chirurgie oncologique : A6 – Mammaire »."""
-    return f"{activity.parent.label} : {activity.label}" if activity.parent else activity.label
 
 
 def format_order_number(organisation: Organisation) -> str:
