@@ -79,13 +79,13 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         """The latest membership, if there is one and the user may view its details."""
         return self.memberships[0] if self.memberships and can_view_model(Membership) else None
 
-    def get_summary(self):
-        parts = [super().get_summary()]
+    def get_standing(self) -> list[object]:
         if self.memberships:
-            parts[:0] = [self.memberships[0].get_status_display(), self.memberships[0].college_name]
-        else:
-            parts.insert(0, "Non adhérent")
-        return " · ".join(filter(None, parts))
+            latest = self.memberships[0]
+            return [latest.get_status_display(), latest.college_name]
+        if self.object.parent_id:
+            return super().get_standing()
+        return ["Non adhérent", *super().get_standing()]
 
     def get_notices(self):
         notices = get_membership_notices(self.membership, self.request.user) if self.membership else []

@@ -72,4 +72,4 @@ class Representative(Dated):
         return Term(self.person_id, self.kind, self.start_on, self.end_on, self.pk)
 
     def get_backoffice_url(self) -> str:
-        return f"{self.organisation.get_backoffice_url()}#onglet-representants"
+        return f"{self.organisation.get_backoffice_url()}#onglet-en-cours"

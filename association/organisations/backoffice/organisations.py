@@ -8,6 +8,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.db.models import Model
 from django.urls import reverse
+from django.utils.html import format_html, format_html_join
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button
@@ -26,7 +27,7 @@ from association.organisations.territory import department_codes, find_departmen
 from association.organisations.towns import find_department_for_town
 from cms.backoffice import detail_buttons
 from cms.backoffice.choosers import RecordChooserViewSet
-from cms.backoffice.display import mailto
+from cms.backoffice.display import link_to_record, mailto, phone_link
 from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
@@ -204,9 +205,11 @@ ORGANISATION_FORM_PANELS = [
 
 
 def format_position(organisation: Organisation) -> str:
-    """Format the coordinates as French text, or say that the map falls back on the town centre."""
+    """Format the coordinates as French text, or say what the map does without them."""
+    if not organisation.map_position:
+        return "Absente de la carte : vérifiez son code postal et sa commune."
     if not organisation.has_position:
-        return "Centre de la commune (position approximative)" if organisation.map_position else ""
+        return "Centre de la commune (position approximative)"
     latitude = organisation.latitude
     longitude = organisation.longitude
     north = "nord" if latitude >= 0 else "sud"
@@ -234,23 +237,20 @@ class OrganisationInspectView(StoryMixin, RecordInspectView):
         return Organisation.objects.select_related(*related)
 
     def get_summary(self):
-        organisation = self.object
-        parts = [organisation.get_kind_display(), organisation.type, organisation.town]
-        return " · ".join(str(part) for part in parts if part)
+        parts = [*self.get_standing(), self.object.town]
+        return format_html_join(" · ", "{}", ((part,) for part in parts if part))
+
+    def get_standing(self) -> list[object]:
+        """Return what the summary says before the town."""
+        parent = self.object.parent
+        return [format_html("Site de « {} »", link_to_record(parent)) if parent else self.object.type]
 
     def get_notices(self):
         organisation = self.object
         notices = []
-        if organisation.is_site_without_parent:
-            notices.append(Notice("Site sans entité juridique : il adhère en son nom propre."))
         if organisation.closed_on:
             notices.append(Notice(f"Fermée depuis le {french_date(organisation.closed_on)}."))
-        notices += [Notice(str(suspension)) for suspension in organisation.announced_suspensions]
-        if not organisation.map_position:
-            notices.append(
-                Notice("Absente de la carte : vérifiez son code postal et sa commune.", tone="info")
-            )
-        return notices
+        return notices + [Notice(str(suspension)) for suspension in organisation.announced_suspensions]
 
     def get_field_sections(self):
         organisation = self.object
@@ -258,9 +258,7 @@ class OrganisationInspectView(StoryMixin, RecordInspectView):
         if is_enabled(Module.BILLING):
             identifiers += ["service_code", ("N° d’engagement", format_order_number)]
         return [
-            self.build_fields_section(
-                "Identité", ["display_name", "name", "short_name", "kind", "type", "parent"]
-            ),
+            self.build_fields_section("Identité", IDENTITY_FACTS),
             self.build_fields_section("Identifiants", identifiers),
             self.build_fields_section(
                 "Activité",
@@ -289,8 +287,25 @@ def format_email_link(organisation: Organisation) -> str:
     return mailto(organisation.email)
 
 
-CONTACT_FACTS = [
-    ("Adresse e-mail", format_email_link) if name == "email" else name for name in CONTACT_FIELD_NAMES
+def format_phone_link(organisation: Organisation) -> str:
+    return phone_link(organisation.phone)
+
+
+def get_legal_entity(organisation: Organisation) -> Organisation | str | None:
+    if organisation.is_site_without_parent:
+        return "Site sans entité juridique : il adhère en son nom propre."
+    return organisation.parent
+
+
+LINKED_FACTS = {"phone": ("Téléphone", format_phone_link), "email": ("Adresse e-mail", format_email_link)}
+CONTACT_FACTS = [LINKED_FACTS.get(name, name) for name in CONTACT_FIELD_NAMES]
+IDENTITY_FACTS = [
+    "display_name",
+    "name",
+    "short_name",
+    "kind",
+    "type",
+    ("Entité juridique", get_legal_entity),
 ]
 
 

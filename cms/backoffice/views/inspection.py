@@ -1,6 +1,6 @@
 """The detail page of a record (Wagtail's inspect view) and the types of section that it can display.
 
-A fragment such as `#onglet-representants` opens a tab. In print and without JavaScript, all the sections
+A fragment such as `#onglet-en-cours` opens a tab. In print and without JavaScript, all the sections
 show. `static/cms/backoffice/print.css` hides each `.button`: add any other kind of control to its list.
 
 Tests get whole pages, unless they use the `deferred_tabs` fixture. In browser tests, the menu and all the
