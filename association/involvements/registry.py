@@ -30,6 +30,7 @@ from cms.core.dated import ends_after_q, today
 from cms.core.modules import is_available
 
 if TYPE_CHECKING:
+    from association.involvements.year import Year, YearFacts
     from association.people.models import User
 
 PERSON = "people.Person"
@@ -188,6 +189,10 @@ class Involvement[Row: Model]:
     def get_actions(self, reading: Reading) -> list[Action]:
         """Return what the user may do beside the current rows, such as adding one."""
         return []
+
+    def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
+        """Return what « Votre année avec le réseau » says, by member, in a constant number of queries."""
+        return {}
 
 
 _involvements: dict[str, Involvement] = {}
