@@ -13,6 +13,9 @@ from cms.backoffice.transitions import TransitionView
 from cms.core.dated import ends_after_q, today
 from cms.core.french import elide
 
+#: {query parameter: the form field that it fills in}.
+PRESELECTED_FIELDS = {"poste": "affiliation", "adresse": "email", "finalite": "purpose"}
+
 
 class StaffBeginAffiliationForm(BeginAffiliationForm):
     field_order = ["organisation"]
@@ -69,6 +72,11 @@ class PersonActionView(TransitionView):
         if issubclass(self.form_class, ChooseAffiliationForm):
             kwargs["person"] = self.object
         return kwargs
+
+    def get_initial(self):
+        """Preselect the row from whose line the action was opened."""
+        query = self.request.GET
+        return {field: query[name] for name, field in PRESELECTED_FIELDS.items() if name in query}
 
 
 class ConfirmIdentityForm(forms.Form):

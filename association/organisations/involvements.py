@@ -1,0 +1,196 @@
+"""What the record of an organisation tells of its contacts, sites, licences and partnerships."""
+
+from collections.abc import Sequence
+
+from django.db.models import F, Q, QuerySet
+from django.urls import reverse
+from django.utils.html import format_html, format_html_join
+
+from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
+from association.organisations.models import (
+    CancerActivity,
+    Organisation,
+    OrganisationContact,
+    Partnership,
+    TreatmentLicence,
+)
+from cms.backoffice.display import Tone, link_to_record, mailto, phone_link, status_tag
+from cms.backoffice.link_permissions import READ_PERMISSIONS
+from cms.core.dated import Dated, has_ended, today
+from cms.core.french import format_since, french_date
+
+#: Whoever opens the record of an organisation has one of these.
+ORGANISATION_READERS = tuple(f"organisations.{verb}_organisation" for verb in READ_PERMISSIONS)
+
+
+def join_parts(*parts: object, separator: str = " · ") -> str:
+    """Join as HTML the texts that are not empty."""
+    return format_html_join(separator, "{}", ([part] for part in parts if part))
+
+
+def format_period(row: Dated | Partnership) -> str:
+    """Return the dates of a row, so that one that has not started or has ended never reads as held."""
+    if row.start_on > today():
+        start = f"À partir du {french_date(row.start_on)}"
+    else:
+        start = format_since(row.start_on).capitalize()
+    if has_ended(row):
+        return f"{start}, dernier jour le {french_date(row.last_day)}"
+    return f"{start}, jusqu’au {french_date(row.last_day)}" if row.end_on else start
+
+
+def link_to_site(organisation: Organisation, reading: Reading) -> str:
+    """Return a link to the organisation of a row if it is a site of the record, or else ""."""
+    return "" if organisation.pk == reading.record.pk else link_to_record(organisation)
+
+
+def format_activity(activity: CancerActivity) -> str:
+    """Return an activity's label prefixed by its parent's: « Chirurgie oncologique : A6 – Mammaire »."""
+    return f"{activity.parent.label} : {activity.label}" if activity.parent else activity.label
+
+
+@register
+class Contacts(Involvement[OrganisationContact]):
+    code = "contact"
+    label = "Contacts"
+    model = OrganisationContact
+    permissions = ORGANISATION_READERS
+    topic = Topic.ROLES
+    organisation = ("organisation",)
+    includes_sites = False
+    line = Line.CALL
+    position = 20
+
+    def get_current_filter(self) -> Q:
+        return Q(pk__isnull=False)
+
+    def describe(self, row: OrganisationContact, reading: Reading) -> Sentence:
+        ways = join_parts(phone_link(row.phone), mailto(row.email))
+        publicity = "Affiché sur le site public" if row.public else ""
+        return Sentence(self.format_name(row), details=list(filter(None, [ways, publicity])))
+
+    def summarise(self, rows: Sequence[OrganisationContact], reading: Reading) -> list[str]:
+        return [
+            join_parts(self.format_name(row), phone_link(row.phone), mailto(row.email))
+            for row in rows
+            if row.phone or row.email
+        ]
+
+    def get_actions(self, reading: Reading) -> list[Action]:
+        if not reading.user.has_perm("organisations.change_organisation"):
+            return []
+        url = reverse("organisation:edit", args=[reading.record.pk], fragment="panel-contacts-section")
+        return [Action("Modifier les contacts", url)]
+
+    def format_name(self, row: OrganisationContact) -> str:
+        role = row.get_role_display()
+        return f"{row} ({role.lower()})" if role and role != str(row) else str(row)
+
+
+@register
+class Sites(Involvement[Organisation]):
+    """The sites of a legal entity, closed ones last."""
+
+    code = "site"
+    label = "Sites"
+    model = Organisation
+    permissions = ORGANISATION_READERS
+    topic = Topic.CARE
+    organisation = ("parent",)
+    includes_sites = False
+    position = 10
+
+    def get_current_filter(self) -> Q:
+        return Q(parent__isnull=False)  # A closed site still belongs to its legal entity.
+
+    def prepare(self, rows: QuerySet[Organisation], reading: Reading) -> QuerySet[Organisation]:
+        return rows.defer("notes", "search_text").order_by(
+            F("closed_on").desc(nulls_first=True), "display_name"
+        )
+
+    def describe(self, row: Organisation, reading: Reading) -> Sentence:
+        finess = f"FINESS {row.finess}" if row.finess else ""
+        details = join_parts(row.town, finess, phone_link(row.phone))
+        return Sentence(
+            format_html("Site : {}", link_to_record(row)),
+            details=[details] if details else [],
+            status=status_tag("Fermé", Tone.NEUTRAL) if row.is_closed else "",
+        )
+
+
+@register
+class Switchboard(Involvement[Organisation]):
+    """The general telephone and address, and those of a site's legal entity, read on the record itself."""
+
+    code = "switchboard"
+    label = "Coordonnées générales"
+    model = Organisation
+    permissions = ORGANISATION_READERS
+    organisation = ("pk",)
+    includes_sites = False
+    line = Line.CALL
+    position = 30
+
+    def describe(self, row: Organisation, reading: Reading) -> Sentence:
+        return Sentence(join_parts("Standard", phone_link(row.phone), mailto(row.email)))
+
+    def summarise(self, rows: Sequence[Organisation], reading: Reading) -> list[str]:
+        organisation = reading.record
+        items = []
+        if organisation.phone or organisation.email:
+            items.append(self.describe(organisation, reading).text)
+        if parent := organisation.parent:
+            name = format_html("Entité juridique : {}", link_to_record(parent))
+            items.append(join_parts(name, phone_link(parent.phone)))
+        return items
+
+
+@register
+class Licences(Involvement[TreatmentLicence]):
+    code = "licence"
+    label = "Autorisations en cancérologie"
+    model = TreatmentLicence
+    permissions = ORGANISATION_READERS
+    topic = Topic.CARE
+    organisation = ("organisation",)
+    start = "start_on"
+    end = "end_on"
+    position = 20
+    related = ("activity__parent", "organisation")
+
+    def describe(self, row: TreatmentLicence, reading: Reading) -> Sentence:
+        number = f"n° {row.number}" if row.number else ""
+        source = f"source : {row.source}" if row.source else ""
+        text = format_html("Autorisation : {}", self.format_subject(row, reading))
+        return Sentence(text, details=[join_parts(format_period(row), number, source)])
+
+    def describe_end(self, row: TreatmentLicence, reading: Reading) -> Sentence:
+        return Sentence(format_html("Fin d’autorisation : {}", self.format_subject(row, reading)))
+
+    def format_subject(self, row: TreatmentLicence, reading: Reading) -> str:
+        return join_parts(format_activity(row.activity), link_to_site(row.organisation, reading))
+
+
+@register
+class Partnerships(Involvement[Partnership]):
+    code = "partnership"
+    label = "Partenariats"
+    model = Partnership
+    permissions = ORGANISATION_READERS
+    topic = Topic.MEMBERSHIP
+    organisation = ("organisation",)
+    start = "start_on"
+    end = "end_on"
+    position = 80
+    related = ("organisation",)
+
+    def describe(self, row: Partnership, reading: Reading) -> Sentence:
+        text = format_html("Partenariat : {}", self.format_subject(row, reading))
+        return Sentence(text, details=list(filter(None, [row.subject, format_period(row)])))
+
+    def describe_end(self, row: Partnership, reading: Reading) -> Sentence:
+        return Sentence(format_html("Fin de partenariat : {}", self.format_subject(row, reading)))
+
+    def format_subject(self, row: Partnership, reading: Reading) -> str:
+        kind = link_to_record(row, row.get_kind_display())
+        return join_parts(kind, link_to_site(row.organisation, reading))

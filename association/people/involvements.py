@@ -1,0 +1,216 @@
+"""What a record tells of posts, and of a person's addresses, consents, declarations and public profile."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.urls import reverse
+from django.utils.html import format_html
+
+from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
+from association.organisations.involvements import format_period, join_parts, link_to_site
+from association.people.models import (
+    Affiliation,
+    Consent,
+    InterestDeclaration,
+    Person,
+    PersonEmail,
+    PublicProfile,
+)
+from association.people.services.public_profiles import get_published_profiles
+from cms.backoffice.display import Tone, link, link_to_record, mailto, phone_link, status_tag
+from cms.backoffice.link_permissions import READ_PERMISSIONS
+from cms.core.dated import today
+from cms.core.errors import get_refusal
+from cms.core.french import french_date
+
+#: Whoever opens the record of a person has one of these.
+PERSON_READERS = tuple(f"people.{verb}_person" for verb in READ_PERMISSIONS)
+
+
+def can_act(reading: Reading, permissions: Sequence[str] = ("people.change_person",)) -> bool:
+    """Return whether the user may open a `PersonActionView` on the record."""
+    if not (reading.is_person and reading.user.has_perms(permissions)):
+        return False
+    return not get_refusal(Person.check_not_departed, reading.record)
+
+
+def build_action(label: str, slug: str, reading: Reading, **query: Any) -> Action:
+    """Return the link to an action on the person. `query` fills in its form."""
+    return Action(label, reverse(f"person:{slug}", args=[reading.record.pk], query=query))
+
+
+@register
+class ContactDetails(Involvement[PersonEmail]):
+    """The telephone and the addresses, read on the record itself. Its « Fiche » has their actions."""
+
+    code = "contact_details"
+    label = "Coordonnées"
+    model = PersonEmail
+    permissions = PERSON_READERS
+    person = ("person",)
+    line = Line.CALL
+    position = 5
+
+    def describe(self, row: PersonEmail, reading: Reading) -> Sentence:
+        if row.awaits_verification or row.is_unverified_third_party:
+            return Sentence(format_html("{} (non vérifiée)", mailto(row.address)))
+        return Sentence(mailto(row.address))
+
+    def summarise(self, rows: Sequence[PersonEmail], reading: Reading) -> list[str]:
+        person = reading.record
+        if person.has_departed():
+            return []
+        preferred = person.preferred_contact
+        emails = sorted(person.emails.all(), key=lambda email: email != preferred)
+        addresses = [self.describe(email, reading).text for email in emails]
+        return [phone_link(person.phone), *addresses] if person.phone else addresses
+
+
+@register
+class Posts(Involvement[Affiliation]):
+    code = "post"
+    label = "Postes"
+    model = Affiliation
+    permissions = PERSON_READERS
+    topic = Topic.ROLES
+    person = ("person",)
+    organisation = ("organisation",)
+    start = "start_on"
+    end = "end_on"
+    position = 60
+
+    def prepare(self, rows: QuerySet[Affiliation], reading: Reading) -> QuerySet[Affiliation]:
+        rows = rows.select_related("organisation")
+        if reading.is_person:
+            return rows
+        rows = rows.select_related("person").prefetch_related("person__emails")
+        return rows.order_by("person__search_text", "pk")
+
+    def describe(self, row: Affiliation, reading: Reading) -> Sentence:
+        text = format_html("Poste : {}", self.format_subject(row, reading))
+        if not reading.is_person:
+            ways = join_parts(phone_link(row.person.phone), mailto(row.person.preferred_email))
+            return Sentence(text, details=list(filter(None, [ways, format_period(row)])))
+        confirmation = f"confirmé le {french_date(row.confirmed_on)}" if row.confirmed_on else ""
+        is_main = row.main and row.is_active()
+        return Sentence(
+            text,
+            details=[join_parts(format_period(row), confirmation)],
+            status=status_tag("Principal", Tone.INFO) if is_main else "",
+            actions=self.get_row_actions(row, reading),
+        )
+
+    def describe_end(self, row: Affiliation, reading: Reading) -> Sentence:
+        return Sentence(format_html("Fin de poste : {}", self.format_subject(row, reading)))
+
+    def format_subject(self, row: Affiliation, reading: Reading) -> str:
+        if reading.is_person:
+            return join_parts(row.function, row.service, link_to_record(row.organisation), separator=", ")
+        post = join_parts(link_to_record(row.person), row.function, row.service, separator=", ")
+        return join_parts(post, link_to_site(row.organisation, reading))
+
+    def get_row_actions(self, row: Affiliation, reading: Reading) -> list[Action]:
+        if row.end_on or not can_act(reading):
+            return []
+        labels = {"changer-de-fonction": "Changer de fonction"}
+        if not row.main:
+            labels["affiliation-principale"] = "Choisir comme poste principal"
+        labels["terminer-affiliation"] = "Terminer ce poste"
+        return [build_action(label, slug, reading, poste=row.pk) for slug, label in labels.items()]
+
+    def get_actions(self, reading: Reading) -> list[Action]:
+        if reading.is_person:
+            return [build_action("Ajouter un poste", "affilier", reading)] if can_act(reading) else []
+        url = reverse("person:index", query={"organisation": reading.record.pk})
+        return [Action("Voir dans la liste des personnes", url)]
+
+
+@register
+class Consents(Involvement[Consent]):
+    code = "consent"
+    label = "Consentements"
+    model = Consent
+    permissions = PERSON_READERS
+    person = ("person",)
+    start = "at"
+
+    def get_current_filter(self) -> Q:
+        answers = Consent.objects.filter(person=OuterRef("person"), purpose=OuterRef("purpose"))
+        is_later = Q(at__gt=OuterRef("at")) | Q(at=OuterRef("at"), pk__gt=OuterRef("pk"))
+        return Q(~Exists(answers.filter(is_later)))
+
+    def prepare(self, rows: QuerySet[Consent], reading: Reading) -> QuerySet[Consent]:
+        return rows.annotate(applies=self.get_current_filter())
+
+    def describe(self, row: Any, reading: Reading) -> Sentence:
+        answer = "Consentement donné" if row.given else "Consentement refusé"
+        actions = []
+        if row.applies and can_act(reading):
+            actions.append(build_action("Changer la réponse", "consentement", reading, finalite=row.purpose))
+        return Sentence(
+            f"{answer} : {row.get_purpose_display().lower()}",
+            details=[f"{row.get_source_display()}, le {french_date(row.at)}"],
+            actions=actions,
+        )
+
+    def get_actions(self, reading: Reading) -> list[Action]:
+        if not can_act(reading):
+            return []
+        return [build_action("Enregistrer un consentement", "consentement", reading)]
+
+
+@register
+class InterestDeclarations(Involvement[InterestDeclaration]):
+    """That a person declared, and until when. The content is read on its own screen, for a logged reason."""
+
+    code = "interest_declaration"
+    label = "Déclarations d’intérêts"
+    model = InterestDeclaration
+    permissions = ("people.view_interestdeclaration",)
+    person = ("person",)
+    start = "declared_on"
+    recorded_at = "recorded_at"
+    position = 40
+
+    def get_current_filter(self) -> Q:
+        declarations = InterestDeclaration.objects.filter(person=OuterRef("person"))
+        day = OuterRef("declared_on")
+        is_later = Q(declared_on__gt=day) | Q(declared_on=day, pk__gt=OuterRef("pk"))
+        return Q(~Exists(declarations.filter(is_later)), valid_until__gt=today())
+
+    def prepare(self, rows: QuerySet[InterestDeclaration], reading: Reading) -> QuerySet[InterestDeclaration]:
+        return rows.annotate(applies=self.get_current_filter())
+
+    def describe(self, row: Any, reading: Reading) -> Sentence:
+        if row.applies:
+            status = status_tag("En cours", Tone.SUCCESS)
+        else:
+            status = status_tag("Remplacée" if row.valid_until > today() else "Expirée", Tone.NEUTRAL)
+        actions = []
+        if reading.user.has_perm("people.read_interestdeclaration"):
+            actions.append(Action("Consulter", reverse("declaration_read", args=[row.pk])))
+        period = f"Du {french_date(row.declared_on)} au {french_date(row.last_day)}"
+        return Sentence("Déclaration d’intérêts", details=[period], status=status, actions=actions)
+
+    def get_actions(self, reading: Reading) -> list[Action]:
+        if not can_act(reading, ["people.add_interestdeclaration", "people.view_person"]):
+            return []
+        return [build_action("Saisir une déclaration d’intérêts", "declaration", reading)]
+
+
+@register
+class PublicProfiles(Involvement[PublicProfile]):
+    code = "public_profile"
+    label = "Fiche publique"
+    model = PublicProfile
+    permissions = PERSON_READERS
+    person = ("person",)
+    position = 60
+
+    def get_current_filter(self) -> Q:
+        return Q(Exists(get_published_profiles().filter(pk=OuterRef("pk"))))
+
+    def describe(self, row: PublicProfile, reading: Reading) -> Sentence:
+        text = link("Fiche publiée sur le site", reverse("public_profile", args=[row.slug]))
+        return Sentence(text, details=["La personne en décide dans Mon espace › Ma fiche publique."])
