@@ -11,13 +11,13 @@ from typing import TYPE_CHECKING, Self
 from association.finance.credits import sum_credit
 from association.finance.models import Invoice, Payment
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION, InvoiceQuerySet, PaymentQuerySet
-from association.finance.rules import Source
+from association.finance.rules import InvoiceState, Source
 from association.finance.successors import get_absorbed
-from cms.core.french import ZERO_EUROS
+from cms.core.french import ZERO_EUROS, euros
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
-    from association.people.models import User
+    from association.people.models import Person, User
 
 
 @dataclass
@@ -54,6 +54,11 @@ class Account:
         invoices = self.invoices.filter(organisation=organisation)
         return Account(invoices, self.payments.filter(organisation=organisation))
 
+    def for_person(self, person: Person) -> Account:
+        """Return the part of a person who pays in their own name."""
+        invoices = self.invoices.filter(organisation=None, person=person)
+        return Account(invoices, self.payments.filter(organisation=None, person=person))
+
     def get_absorbed_accounts(self, organisation: Organisation) -> dict[Organisation, Account]:
         """Return the part of each body that an organisation has absorbed, if it has a debt or a credit."""
         bodies = get_absorbed([organisation])
@@ -79,6 +84,12 @@ class Account:
         """« Reste dû », from which the credit is not deducted. A list uses `build_amount_owed()`."""
         return sum((invoice.outstanding for invoice in self.unpaid), ZERO_EUROS)
 
+    @property
+    def overdue(self) -> Decimal:
+        """The part of `owed` that is on late invoices."""
+        late = [invoice for invoice in self.unpaid if invoice.state == InvoiceState.LATE]
+        return sum((invoice.outstanding for invoice in late), ZERO_EUROS)
+
     @cached_property
     def credit(self) -> Decimal:
         """« Trop-perçu »: what was received, and is neither allocated nor refunded."""
@@ -96,6 +107,17 @@ class Account:
             if payment.organisation_id:
                 credits[payment.organisation_id] += payment.credit
         return dict(credits)
+
+
+def describe_account(account: Account) -> str:
+    """Return what a customer owes and the credit that it holds, which never cancel each other out."""
+    amounts = {
+        "à recevoir": account.owed,
+        "de remboursement à récupérer": account.owed_back,
+        "de trop-perçu": account.credit,
+    }
+    parts = [f"{euros(amount)} {label}" for label, amount in amounts.items() if amount]
+    return ", ".join(parts) or "soldé"
 
 
 def get_credit_to_offer(invoice: Invoice) -> Decimal:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Self, TypedDict, cast
 from django.db import models
 from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
 from django.db.models.functions import Cast, Coalesce, Round
-from django.db.models.lookups import LessThan
+from django.db.models.lookups import GreaterThan, LessThan
 
 from association.finance.card.models import Checkout
 from association.finance.rules import InvoiceState, Series, Source
@@ -127,6 +127,13 @@ def build_balance(
             default=Value(InvoiceState.PAID.value),
         ),
     }
+
+
+def build_is_unpaid(model: type[models.Model], path: str = "") -> Q:
+    """Return the condition of `InvoiceQuerySet.unpaid()`, for a query that needs no sum and no state."""
+    sums = build_balance(model, None, path)
+    balance = F(f"{path}total") - sums["paid_sum"] - sums["credited_sum"] - sums["written_off_sum"]
+    return Q((f"{path}corrected_invoice", None), GreaterThan(round_sum(balance), 0))
 
 
 class Balance(TypedDict):

@@ -149,6 +149,10 @@ class Involvement[Row: Model]:
     def get_paths(self, reading: Reading) -> tuple[str, ...]:
         return self.person if reading.is_person else self.organisation
 
+    def get_line(self, reading: Reading) -> Line | None:
+        """Return `line`, unless the rows belong to another line on one kind of record."""
+        return self.line
+
     def is_readable(self, reading: Reading) -> bool:
         """Return whether the user may know of this involvement on this record."""
         return any(reading.user.has_perm(permission) for permission in self.permissions)

@@ -108,9 +108,9 @@ class Story:
         """Return the items of each line. A line of which the user may read nothing is left out."""
         items = defaultdict(list)
         for involvement in self.involvements.values():
-            if involvement.line:
+            if line := involvement.get_line(self.reading):
                 rows = self.get_current_rows(involvement)
-                items[involvement.line] += involvement.summarise(rows, self.reading)
+                items[line] += involvement.summarise(rows, self.reading)
         return {line: items[line] for line in Line if line in items}
 
     def get_holdings(self) -> list[Holding]:

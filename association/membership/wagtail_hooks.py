@@ -16,7 +16,7 @@ from association.membership.confirmations.backoffice.confirmations import (
 from association.membership.confirmations.backoffice.proposals import proposal_viewset
 from association.membership.dues.backoffice.dues import due_viewset, dues_rate_viewset
 from association.membership.dues.backoffice.notices import as_uninvoiced_debt, get_uncalled_work
-from association.membership.joining.backoffice import detail_sections as detail_sections
+from association.membership.joining.backoffice import dashboard as joining_dashboard  # noqa: F401
 from association.membership.joining.backoffice.applications import application_viewset
 from association.membership.joining.backoffice.campaigns import (
     signature_campaign_viewset as signature_campaigns,

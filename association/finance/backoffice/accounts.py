@@ -1,37 +1,30 @@
-"""A customer's account: on a page of its own, and on the detail page of an organisation or a person."""
+"""The statement of a customer's account, which is reached from an invoice or from the customer's record."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import Any
 
-from association.finance.customer_accounts import Account
+from django.core.exceptions import PermissionDenied
+from django.db.models import QuerySet
+from django.http import Http404, HttpResponse
+
+from association.finance.customer_accounts import Account, describe_account
 from association.finance.models import CustomerRecord, WriteOff
 from association.finance.services.invoices import Customer
-from association.organisations.backoffice import sections as organisation_sections
-from association.people.backoffice import sections as person_sections
+from association.organisations.models import Organisation
+from association.people.models import Person, User
 from cms.backoffice.display import link_to_record
+from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.core.french import ZERO_EUROS, euros
 
-if TYPE_CHECKING:
-    from association.organisations.models import Organisation
-    from association.people.models import Person, User
 
-
-#: The tab of an organisation's page that holds its dues and its account.
-ACCOUNT_TAB = "Cotisations et factures"
-
-
-def build_account_section(
-    customer: CustomerRecord | Customer, user: User, tab: str = "Factures"
-) -> TableSection | None:
-    """Build a customer's statement, latest first, with the balance after each row. Return None if empty."""
+def build_account_section(customer: CustomerRecord | Customer, user: User) -> TableSection:
+    """Build a customer's statement, latest first, with the balance after each row."""
     account = Account.for_finance_staff(user).for_customer(customer)
     invoices = account.invoices
     entries = [(row.issued_on, row, row.subject, row.sign(row.total)) for row in invoices.reverse()]
     payments = account.payments.reverse()
-    if not entries and not payments:
-        return None
     entries += [(row.received_on, row, row.get_means_display(), -row.signed_amount) for row in payments]
     entries += [
         (row.cancelled_on, row, f"Annulation : {row.cancellation_reason}", row.signed_amount)
@@ -51,18 +44,8 @@ def build_account_section(
         balance += amount
         rows.append([f"{day:%d/%m/%Y}", link_to_record(record), label, euros(amount), euros(balance)])
     headings = ["Date", "Document", "Objet", "Montant", "Solde"]
-    return TableSection(f"Compte client : {describe_account(account)}", headings, rows[::-1], tab=tab)
-
-
-def describe_account(account: Account) -> str:
-    """Return what a customer owes and the credit that it holds, which never cancel each other out."""
-    amounts = {
-        "à recevoir": account.owed,
-        "de remboursement à récupérer": account.owed_back,
-        "de trop-perçu": account.credit,
-    }
-    parts = [f"{euros(amount)} {label}" for label, amount in amounts.items() if amount]
-    return ", ".join(parts) or "soldé"
+    title = f"Compte client : {describe_account(account)}"
+    return TableSection(title, headings, rows[::-1], "Aucune opération.")
 
 
 class AccountView(RecordInspectView):
@@ -81,30 +64,39 @@ class AccountView(RecordInspectView):
         return [build_account_section(self.object, self.request.user)]
 
 
-@organisation_sections.register_section(tab=ACCOUNT_TAB, permission="finance.view_invoice")
-def organisation_account(organisation: Organisation, user: User) -> TableSection | None:
-    return build_account_section(Customer("", organisation=organisation), user, ACCOUNT_TAB)
+class RecordAccountView(AccountView):
+    """The account of a customer on file, for a user who may also open its record."""
+
+    customer_model: Any
+
+    def get_object(self, queryset: QuerySet | None = None) -> Any:
+        return self.customer_model.objects.filter(pk=self.pk).first()
+
+    def get(self, request: Any, *args: Any, **kwargs: Any) -> HttpResponse:
+        if not can_view_model(self.customer_model):
+            raise PermissionDenied
+        if self.object is None:
+            raise Http404
+        return super().get(request, *args, **kwargs)
+
+    def get_header_title(self) -> str:
+        return str(self.object)
+
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
+        record = {"url": self.object.get_backoffice_url(), "label": str(self.object)}
+        return [self.breadcrumbs_items[0], record, {"url": "", "label": "Relevé de compte"}]
+
+    def get_sections(self) -> list[Any]:
+        customer = Customer("", **{self.object._meta.model_name: self.object})
+        return [build_account_section(customer, self.request.user)]
 
 
-@organisation_sections.register_section(tab=ACCOUNT_TAB, permission="finance.view_invoice")
-def absorbed_accounts(organisation: Organisation, user: User) -> TableSection | None:
-    rows = []
-    for body, account in Account.for_finance_staff(user).get_absorbed_accounts(organisation).items():
-        name = link_to_record(body)
-        rows += [[name, link_to_record(row), euros(row.outstanding), ""] for row in account.unpaid]
-        if account.credit:
-            rows.append([name, "", "", euros(account.credit)])
-    headings = ["Au nom de", "Document", "Reste dû", "Trop-perçu"]
-    return (
-        TableSection("Comptes des organisations absorbées", headings, rows, tab=ACCOUNT_TAB) if rows else None
-    )
+class OrganisationAccountView(RecordAccountView):
+    customer_model = Organisation
 
 
-@person_sections.register_section
-def person_account(person: Person, user: User) -> TableSection | None:
-    if not user.has_perm("finance.view_invoice"):
-        return None
-    return build_account_section(Customer("", person=person), user)
+class PersonAccountView(RecordAccountView):
+    customer_model = Person
 
 
 def link_to_customer(record: CustomerRecord) -> str:

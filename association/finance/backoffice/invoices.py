@@ -16,7 +16,12 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.finance.backoffice import actions
-from association.finance.backoffice.accounts import AccountView, link_to_customer
+from association.finance.backoffice.accounts import (
+    AccountView,
+    OrganisationAccountView,
+    PersonAccountView,
+    link_to_customer,
+)
 from association.finance.backoffice.chorus_pro import (
     CorrectReferencesView,
     DepositListView,
@@ -250,6 +255,14 @@ def get_reminder_url(*sources: str) -> str:
     return reverse("invoice:relancer_bulk", query={"source": sources})
 
 
+get_invoice_tone = tone_by(
+    "state",
+    success=[InvoiceState.PAID],
+    warning=[InvoiceState.TO_PAY, InvoiceState.PARTLY],
+    danger=[InvoiceState.LATE],
+)
+
+
 class InvoiceFilterSet(WagtailFilterSet):
     unpaid = checkbox_filter("Impayées", lambda queryset, name, value: queryset.unpaid())
     disputed = checkbox_filter("Paiement contesté", lambda queryset, name, value: queryset.disputed())
@@ -296,6 +309,8 @@ class InvoiceViewSet(RecordViewSet):
     extra_views = (
         ("pdf/<int:pk>/", InvoicePdfView, "pdf"),
         ("compte/<int:pk>/", AccountView, "account"),
+        ("compte/organisation/<int:pk>/", OrganisationAccountView, "organisation_account"),
+        ("compte/personne/<int:pk>/", PersonAccountView, "person_account"),
         ("chorus-pro/", DepositListView, "chorus"),
         ("client/<int:pk>/", BillingDetailsView, "customer"),
         ("secteurs/", SectorsView, "sectors"),
@@ -318,12 +333,7 @@ class InvoiceViewSet(RecordViewSet):
         UndeliveredStatusColumn(
             "status_display",
             label="Statut",
-            tone=tone_by(
-                "state",
-                success=[InvoiceState.PAID],
-                warning=[InvoiceState.TO_PAY, InvoiceState.PARTLY],
-                danger=[InvoiceState.LATE],
-            ),
+            tone=get_invoice_tone,
             is_pending=lambda invoice: invoice.outstanding,
         ),
     ]

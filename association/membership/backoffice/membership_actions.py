@@ -447,3 +447,5 @@ MEMBERSHIP_ACTION_VIEWS = (
     SuspendMembershipView,
     EndMembershipView,
 )
+#: The actions that keep the file of a membership. They are on its line in « En cours ».
+RECORD_KEEPING_VIEWS = (RecordSignatureView, SendLinkView, ChangeCollegeView, EntryNetworkView)

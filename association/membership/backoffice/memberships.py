@@ -1,20 +1,18 @@
-"""Back-office views for memberships: the list, sections of the member's page, downloads and deletion."""
+"""Back-office views for memberships: the list, the notices of the member's page, downloads and deletion."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.db.models import Model, Q
+from django.db.models import Model
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import path, reverse
-from django.utils.html import format_html
 from django.views.generic import View
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button
 
 from association.custom_fields.lists import CustomColumnsMixin
-from association.finance.backoffice.accounts import ACCOUNT_TAB
 from association.membership.backoffice.certificate import CertificateView
 from association.membership.backoffice.filters import MembershipFilterSet
 from association.membership.backoffice.member_list import (
@@ -29,26 +27,17 @@ from association.membership.backoffice.membership_actions import (
     MEMBERSHIP_ACTION_VIEWS,
     REPRESENTATION_ENDS_NOTICE,
     AddMemberView,
-    ChangeCollegeView,
-    EntryNetworkView,
-    RecordSignatureView,
-    SendLinkView,
 )
 from association.membership.backoffice.requirements import (
     annotate_missing_signatures,
     get_missing_requirements,
 )
-from association.membership.backoffice.timeline import build_timeline
 from association.membership.backoffice.welcome import WelcomeView, get_uncalled_notices
 from association.membership.document_kinds import SIGNATURE_PROOF
-from association.membership.dues.backoffice.dues import format_state, get_arrears_notices, get_due_tone
-from association.membership.joining.backoffice import detail_sections
+from association.membership.dues.backoffice.dues import get_arrears_notices
 from association.membership.leaving.models import Resignation
 from association.membership.models import (
-    CollegePeriod,
-    Due,
     Membership,
-    MembershipEvent,
     OnlineSignature,
     Signature,
 )
@@ -56,7 +45,7 @@ from association.membership.organisation_page.backoffice import SendPageLinkView
 from association.membership.rules.lifecycle import Status
 from association.membership.services import deletion
 from cms.backoffice import detail_buttons
-from cms.backoffice.display import StatusColumn, link_to_record, status_tag, tone_by
+from cms.backoffice.display import StatusColumn, tone_by
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.search import Number
@@ -64,14 +53,12 @@ from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
 from cms.backoffice.uploaded_documents import document_response
 from cms.backoffice.views.base import PermissionCheckedMixin
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, TimelineSection
+from cms.backoffice.views.inspection import Notice, RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.dated import get_last_day
-from cms.core.french import euros, format_count, format_list, french_date
+from cms.core.french import format_count, format_list, french_date
 from cms.documents.services import read_document
 
 if TYPE_CHECKING:
-    from association.organisations.models import Organisation
     from association.people.models import User
 
 
@@ -154,18 +141,10 @@ def get_delete_mistake_buttons(record: Model, user: User) -> list[Button]:
     return [Button(DeleteMistakeView.label, url=url, icon_name="bin", priority=90)]
 
 
-MEMBERSHIP_TAB = "Adhésion"
 STATUS_TONES = {
     "success": [Status.ACTIVE],
     "warning": [Status.CANDIDATE, Status.ADMITTED],
     "danger": [Status.SUSPENDED],
-}
-#: The actions that are the button of a section of the member's page, by heading, and so are not in its menu.
-SECTION_ACTIONS = {
-    "Signatures": RecordSignatureView,
-    "Liens de signature": SendLinkView,
-    "Collèges": ChangeCollegeView,
-    "Réseau territorial": EntryNetworkView,
 }
 
 
@@ -188,127 +167,8 @@ def get_membership_notices(membership: Membership, user: User) -> list[Notice]:
     return notices
 
 
-def build_membership_sections(
-    memberships: list[Membership], user: User, history_link: tuple[str, str] | None
-) -> list:
-    """Build the signatures, colleges and history of an organisation's memberships, given latest first."""
-    signatures = list(
-        Signature.objects.filter(membership__in=memberships)
-        .select_related("text")
-        .order_by("signed_on", "pk")
-    )
-    periods = list(CollegePeriod.objects.filter(membership__in=memberships).select_related("college"))
-    events = MembershipEvent.objects.filter(membership__in=memberships).select_related("recorded_by")
-    timeline = build_timeline(
-        events, signatures, periods, with_reasons=user.has_perm("membership.decide_membership")
-    )
-    can_download = user.has_perm("membership.change_membership") or user.has_perm(
-        "membership.sign_membership"
-    )
-    latest = memberships[0]
-    networks = [[latest.territorial_network]] if latest.territorial_network else []
-    sections = [
-        *([signatures_section(signatures, can_download)] if latest.has_texts else []),
-        *(section for row in memberships for section in detail_sections.get_joining_sections(row, user)),
-        colleges_section(periods),
-        TableSection(
-            "Réseau territorial",
-            ["Adhère par l’intermédiaire de"],
-            networks,
-            "Aucun : adhésion directe.",
-            tab=MEMBERSHIP_TAB,
-        ),
-    ]
-    for section in sections:
-        view = SECTION_ACTIONS.get(section.heading)
-        if view and view.is_available(user, latest):
-            section.add_link = (view.label, reverse(f"membership:{view.slug}", args=[latest.pk]))
-    return [*sections, TimelineSection("Historique", timeline, tab=MEMBERSHIP_TAB, add_link=history_link)]
-
-
-def signatures_section(signatures: list[Signature], can_download: bool) -> TableSection:
-    online_ids = dict(OnlineSignature.objects.filter(signature__in=signatures).values_list("signature", "pk"))
-    rows = [
-        [
-            str(signature.text),
-            french_date(signature.signed_on),
-            signature.signed_by,
-            describe_signing_method(signature, online_ids.get(signature.pk), can_download),
-            scan_link(signature, can_download),
-        ]
-        for signature in signatures
-    ]
-    headings = ["Texte", "Signé le", "Signataire", "Mode de signature", "Exemplaire signé"]
-    return TableSection("Signatures", headings, rows, "Aucun texte signé.", tab=MEMBERSHIP_TAB)
-
-
-def colleges_section(periods: list[CollegePeriod]) -> TableSection:
-    rows = [
-        [
-            link_to_record(period.college),
-            french_date(period.start_on),
-            french_date(get_last_day(period.end_on)) if period.end_on else "",
-            period.decision,
-        ]
-        for period in reversed(periods)
-    ]
-    headings = ["Collège", "À partir du", "Jusqu’au", "Décision"]
-    return TableSection("Collèges", headings, rows, "Aucun.", tab=MEMBERSHIP_TAB)
-
-
-def describe_due_status(due: Due, organisation: Organisation) -> str:
-    if due.debtor != organisation:
-        return link_to_record(due.debtor, f"Reprise par « {due.debtor} »")
-    return status_tag(format_state(due), get_due_tone(due))
-
-
-def describe_due_year(due: Due, organisation: Organisation) -> str:
-    is_own = due.membership.organisation == organisation
-    return str(due.year) if is_own else f"{due.year}, reprise de « {due.membership} »"
-
-
-def dues_section(organisation: Organisation) -> TableSection:
-    """Build the table of an organisation's own dues, and of those that it took over in a merger."""
-    dues = Due.objects.filter(
-        Q(membership__organisation=organisation) | Q(invoice__organisation=organisation)
-    )
-    rows = [
-        [
-            link_to_record(due, describe_due_year(due, organisation)),
-            euros(due.net_amount),
-            euros(due.paid),
-            euros(due.outstanding) if due.debtor == organisation else "",
-            describe_due_status(due, organisation),
-        ]
-        for due in dues.with_balance().select_related("membership__organisation", "invoice__organisation")
-    ]
-    headings = ["Année", "Montant", "Reçu", "Reste dû", "Statut"]
-    return TableSection("Cotisations", headings, rows, "Aucune cotisation.", tab=ACCOUNT_TAB)
-
-
 def get_college_name(membership: Membership) -> str:
     return membership.college_name or ""
-
-
-def describe_signing_method(signature: Signature, online_id: int | None, can_download: bool) -> str:
-    """Return « sur papier » or « en ligne », with a link to the proof if the user may download it."""
-    if online_id is None:
-        return "sur papier"
-    if not can_download:
-        return "en ligne"
-    label = f"Preuve de la signature en ligne (PDF) : {signature.text}"
-    url = reverse("membership:proof", args=[online_id])
-    return format_html('en ligne, <a href="{}" aria-label="{}">preuve (PDF)</a>', url, label)
-
-
-def scan_link(signature: Signature, can_download: bool) -> str:
-    if not signature.scan:
-        return "non joint"
-    if not can_download:
-        return "joint"
-    label = f"Télécharger l’exemplaire signé : {signature.text}"
-    url = reverse("membership:scan", args=[signature.pk])
-    return format_html('<a href="{}" aria-label="{}">Télécharger</a>', url, label)
 
 
 def get_status_label(membership: Membership) -> str:

@@ -4,8 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from association.finance.backoffice.accounts import describe_account
-from association.finance.customer_accounts import Account, get_credit_to_offer
+from association.finance.customer_accounts import Account, describe_account, get_credit_to_offer
 from association.finance.services.files import get_invoice_pdf
 from association.finance.services.invoices import Customer
 from cms.mail.models import Message

@@ -10,6 +10,7 @@ from association.finance.services.files import store_invoice_pdf
 from association.finance.services.invoices import Customer, write_off
 from association.finance.services.payments import record_forced_refund
 from association.organisations.models import Organisation
+from association.people.models import Person
 from cms.core.dated import today
 from tests.association.finance.factories import make_invoice, pay
 
@@ -42,6 +43,8 @@ URL_PARAMETERS = {
         Invoice.objects.get(subject="En retard").issued_documents.get().pk
     ),
     ("/admin/invoice/", "pk"): get_late_invoice_pk,
+    ("/admin/invoice/compte/organisation/", "pk"): lambda: Organisation.objects.members().first().pk,
+    ("/admin/invoice/compte/personne/", "pk"): lambda: Person.objects.first().pk,
     ("/admin/invoice/client/", "pk"): lambda: Organisation.objects.members().first().pk,
     ("/admin/customer_chooser/", "pk"): lambda: Organisation.objects.members().first().pk,
     ("/admin/invoice/rejet/", "pk"): lambda: Invoice.objects.get(subject="Déposée").pk,

@@ -18,14 +18,14 @@ from association.membership.confirmations.services import confirmations as servi
 from association.membership.models import College, Confirmation, ConfirmationCampaign
 from association.membership.representatives.services import get_organisation_recipients
 from association.organisations.models import Organisation
-from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone, link_to_record, status_tag
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone, link_to_record
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
-from cms.core.french import format_count, french_date
+from cms.core.french import format_count
 
 
 class OpenCampaignForm(forms.Form):
@@ -302,24 +302,6 @@ def format_progress(confirmation: Confirmation) -> str:
 def get_progress_tone(confirmation: Confirmation) -> Tone:
     tones = {ConfirmationProgress.SILENT: Tone.INFO, ConfirmationProgress.TO_REVIEW: Tone.WARNING}
     return tones.get(confirmation.progress, Tone.SUCCESS)
-
-
-def build_confirmations_section(organisation: Organisation) -> TableSection:
-    """Build the section of a member's detail page that lists its yearly confirmations, latest first."""
-    confirmations = organisation.confirmations.with_progress().select_related("campaign")
-    rows = [
-        [
-            link_to_record(confirmation, str(confirmation.campaign.year)),
-            french_date(confirmation.asked_on),
-            french_date(confirmation.answered_at),
-            status_tag(format_progress(confirmation), get_progress_tone(confirmation)),
-        ]
-        for confirmation in confirmations.order_by("-campaign__year")
-    ]
-    headings = ["Année", "Demandée le", "Date de réponse", "Réponse"]
-    return TableSection(
-        "Confirmations annuelles", headings, rows, "Aucune confirmation demandée.", tab="Adhésion"
-    )
 
 
 def format_proposal_link(confirmation: Confirmation) -> str:

@@ -218,6 +218,14 @@ def format_changed_fields(proposal: ChangeProposal) -> str:
     return ", ".join(labels) or "message au réseau"
 
 
+get_proposal_tone = tone_by(
+    "state",
+    warning=[ChangeProposal.State.WAITING],
+    success=[ChangeProposal.State.ACCEPTED, ChangeProposal.State.PARTLY],
+    danger=[ChangeProposal.State.DECLINED],
+)
+
+
 class ProposalViewSet(RecordViewSet):
     """The viewset where staff read and answer the proposals that representatives make in Mon espace."""
 
@@ -240,12 +248,7 @@ class ProposalViewSet(RecordViewSet):
             "get_state_display",
             label="Statut",
             sort_key="state",
-            tone=tone_by(
-                "state",
-                warning=[ChangeProposal.State.WAITING],
-                success=[ChangeProposal.State.ACCEPTED, ChangeProposal.State.PARTLY],
-                danger=[ChangeProposal.State.DECLINED],
-            ),
+            tone=get_proposal_tone,
         ),
     ]
     export = [

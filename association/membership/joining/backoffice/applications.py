@@ -191,6 +191,15 @@ class ApplicationInspectView(RecordInspectView):
         return ", ".join(labels)
 
 
+get_application_tone = tone_by(
+    "state",
+    warning=[Application.State.RECEIVED],
+    info=[Application.State.CORRECTION],
+    success=[Application.State.ACCEPTED],
+    danger=[Application.State.REFUSED],
+)
+
+
 class ApplicationFilterSet(WagtailFilterSet):
     state = django_filters.MultipleChoiceFilter(label="Statut", choices=Application.State, widget=CHECKBOXES)
 
@@ -223,13 +232,7 @@ class ApplicationViewSet(RecordViewSet):
             "get_state_display",
             label="Statut",
             sort_key="state",
-            tone=tone_by(
-                "state",
-                warning=[Application.State.RECEIVED],
-                info=[Application.State.CORRECTION],
-                success=[Application.State.ACCEPTED],
-                danger=[Application.State.REFUSED],
-            ),
+            tone=get_application_tone,
         ),
     ]
     export = [

@@ -1,0 +1,163 @@
+"""What a record tells of its invoices and payments, and its line « Reste dû »."""
+
+from collections.abc import Sequence
+from functools import cached_property
+
+from django.db.models import Exists, Model, OuterRef, Q, QuerySet
+from django.urls import reverse
+from django.utils.html import format_html
+
+from association.finance.credits import sum_credit
+from association.finance.customer_accounts import Account, describe_account
+from association.finance.models import Invoice, Payment
+from association.finance.querysets import WHOLE_LEDGER_PERMISSION, build_is_unpaid
+from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
+from association.involvements.transitions import get_transition_actions
+from association.people.models import User
+from cms.backoffice.display import Tone, link_to_record, status_tag
+from cms.backoffice.link_permissions import link_if_allowed
+from cms.core.french import ZERO_EUROS, euros, french_date
+
+VIEW_PERMISSION = "finance.view_invoice"
+
+
+def describe_owed(account: Account, scope: str = "") -> str:
+    """Return in French what an account owes, and how much of it is overdue.
+
+    Args:
+        scope: The words for a part of the ledger, such as « les formations ».
+    """
+    text = euros(account.owed) if account.owed else "Rien"
+    if scope:
+        text += f" pour {scope}"
+    if not account.overdue:
+        return text
+    if account.overdue == account.owed:
+        return format_html("{} {}", text, status_tag("En retard", Tone.DANGER))
+    return format_html("{} {}", text, status_tag(f"Dont {euros(account.overdue)} en retard", Tone.DANGER))
+
+
+def link_to_statement(text: str, customer: Model) -> str:
+    """Follow a text with the link to the statement of account of a person or an organisation."""
+    url = reverse(f"invoice:{customer._meta.model_name}_account", args=[customer.pk])
+    return format_html("{} · {}", text, link_if_allowed(url, "Relevé de compte"))
+
+
+def describe_absorbed(body: Model, account: Account) -> str:
+    return format_html("Au nom de « {} » : {}", link_to_record(body), describe_account(account))
+
+
+class LedgerInvolvement[Row: Model](Involvement[Row]):
+    """Rows of the account of a customer. A site has its own."""
+
+    topic = Topic.INVOICES
+    person = ("person",)
+    organisation = ("organisation",)
+    includes_sites = False
+    line = Line.OWED
+
+    def filter_readable(self, rows: QuerySet[Row], user: User) -> QuerySet[Row]:
+        return rows.for_staff(user)  # type: ignore[attr-defined]
+
+    def filter_by_record(self, rows: QuerySet[Row], reading: Reading) -> QuerySet[Row]:
+        """Leave to an organisation the rows that name a person too, as `for_customer()` does."""
+        rows = super().filter_by_record(rows, reading)
+        return rows.filter(organisation=None) if reading.is_person else rows
+
+
+@register
+class Invoices(LedgerInvolvement[Invoice]):
+    """Invoices, calls for dues and credit notes. Those that have a balance are current."""
+
+    code = "invoice"
+    label = "Factures"
+    model = Invoice
+    permissions = (VIEW_PERMISSION,)
+    start = "issued_on"
+    position = 10
+
+    @cached_property
+    def is_unpaid(self) -> Q:
+        return build_is_unpaid(Invoice)
+
+    def get_current_filter(self) -> Q:
+        return self.is_unpaid
+
+    def prepare(self, rows: QuerySet[Invoice], reading: Reading) -> QuerySet[Invoice]:
+        return rows.with_balance()  # type: ignore[attr-defined]
+
+    def describe(self, row: Invoice, reading: Reading) -> Sentence:
+        from association.finance.backoffice.actions import RecordPaymentView, RemindView
+        from association.finance.backoffice.invoices import get_invoice_tone
+
+        text = format_html("{} : {}", link_to_record(row), euros(row.total))
+        if row.is_credit_note:
+            return Sentence(text, details=[row.subject, f"Motif : {row.reason}"])
+        status = status_tag(row.status_display, get_invoice_tone(row))
+        if not row.outstanding:
+            return Sentence(text, [row.subject], status)
+        balance = f"Reste {euros(row.outstanding)}, à payer {row.deadline_display}"
+        if row.reminded_on:
+            balance += f" · dernière relance le {french_date(row.reminded_on)}"
+        actions = get_transition_actions([RecordPaymentView, RemindView], row, reading)
+        return Sentence(text, [row.subject, balance], status, actions)
+
+    def summarise(self, rows: Sequence[Invoice], reading: Reading) -> list[str]:
+        record = reading.record
+        ledger = Account.for_finance_staff(reading.user)
+        account = ledger.for_person(record) if reading.is_person else ledger.for_organisation(record)
+        account.unpaid = list(rows)
+        scope = "" if reading.user.has_perm(WHOLE_LEDGER_PERMISSION) else "les formations"
+        items = [link_to_statement(describe_owed(account, scope), record)]
+        if not reading.is_person:
+            for body, part in ledger.get_absorbed_accounts(record).items():
+                items.append(link_to_statement(describe_absorbed(body, part), body))
+        return items
+
+
+@register
+class Payments(LedgerInvolvement[Payment]):
+    """Payments and refunds. A credit is current, and so is a refund whose payment was cancelled since."""
+
+    code = "payment"
+    label = "Paiements"
+    model = Payment
+    permissions = (VIEW_PERMISSION, "finance.view_payment")
+    start = "received_on"
+    position = 20
+
+    @cached_property
+    def is_unsettled(self) -> Q:
+        same = Payment.objects.filter(pk=OuterRef("pk"))
+        return Q(Exists(same.unallocated())) | Q(Exists(same.owed_back()))
+
+    def get_current_filter(self) -> Q:
+        return self.is_unsettled
+
+    def prepare(self, rows: QuerySet[Payment], reading: Reading) -> QuerySet[Payment]:
+        return rows.with_credit().select_related("refunded_payment")  # type: ignore[attr-defined]
+
+    def describe(self, row: Payment, reading: Reading) -> Sentence:
+        from association.finance.backoffice.actions import AllocateView, RefundView
+
+        text = format_html("{} : {}", link_to_record(row), euros(row.amount))
+        details = [row.get_means_display()]
+        if row.cancelled_on:
+            details.append(f"Annulé le {french_date(row.cancelled_on)} : {row.cancellation_reason}")
+            return Sentence(text, details, status_tag(row.status_display, Tone.NEUTRAL))
+        if row.refunded_payment and row.refunded_payment.cancelled_on:
+            details.append("Le paiement remboursé a été annulé depuis.")
+            return Sentence(text, details, status_tag("À récupérer", Tone.WARNING))
+        if not row.credit:
+            return Sentence(text, details)
+        status = status_tag(f"Trop-perçu de {euros(row.credit)}", Tone.WARNING)
+        actions = get_transition_actions([AllocateView, RefundView], row, reading)
+        return Sentence(text, details, status, actions)
+
+    def summarise(self, rows: Sequence[Payment], reading: Reading) -> list[str]:
+        items = []
+        if owed_back := sum((row.amount for row in rows if row.is_refund), ZERO_EUROS):
+            items.append(f"Remboursement à récupérer : {euros(owed_back)}")
+        if credit := sum_credit(rows):
+            items.append(f"Trop-perçu : {euros(credit)}")
+        return items

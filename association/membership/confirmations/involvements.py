@@ -1,0 +1,98 @@
+"""What a record tells of the yearly confirmations, and of the changes that a member proposes."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django.db.models import Q, QuerySet
+from django.db.models.functions import Coalesce
+from django.utils.html import format_html
+from django.utils.text import capfirst
+
+from association.involvements.registry import Line, Reading, Sentence, register
+from association.involvements.transitions import get_transition_actions
+from association.membership.involvements import MembershipInvolvement
+from association.membership.models import ChangeProposal, Confirmation
+from cms.backoffice.display import link_to_record, status_tag
+from cms.core.dated import today
+from cms.core.french import french_date
+
+
+@register
+class ChangeProposals(MembershipInvolvement[ChangeProposal]):
+    code = "change_proposal"
+    label = "Propositions de modification"
+    model = ChangeProposal
+    permissions = ("membership.view_changeproposal",)
+    organisation = ("organisation",)
+    start = "proposed_at"
+    line = Line.OPEN
+    position = 55
+    related = ("proposed_by",)
+
+    def get_current_filter(self) -> Q:
+        return Q(state=ChangeProposal.State.WAITING)
+
+    def describe(self, row: ChangeProposal, reading: Reading) -> Sentence:
+        from association.membership.confirmations.backoffice import proposals
+
+        details = [f"{capfirst(proposals.format_changed_fields(row))} · {proposals.format_author(row)}"]
+        status = status_tag(row.get_state_display(), proposals.get_proposal_tone(row))
+        return Sentence(link_to_record(row, "Proposition de modification"), details, status)
+
+    def summarise(self, rows: Sequence[ChangeProposal], reading: Reading) -> list[str]:
+        return [link_to_record(row, "Proposition de modification à examiner") for row in rows]
+
+
+@register
+class Confirmations(MembershipInvolvement[Confirmation]):
+    """The yearly confirmations, dated by their answer if they have one.
+
+    One is current while its answer is awaited, or while the changes of people that it asks for are.
+    """
+
+    code = "confirmation"
+    label = "Confirmations annuelles"
+    model = Confirmation
+    permissions = ("membership.view_confirmation",)
+    organisation = ("organisation",)
+    person = ("recipient",)
+    start = "dated_at"
+    line = Line.OPEN
+    position = 60
+
+    def get_rows(self) -> QuerySet[Confirmation]:
+        return Confirmation.objects.annotate(dated_at=Coalesce("answered_at", "campaign__opened_at"))
+
+    def get_current_filter(self) -> Q:
+        is_awaited = Q(answered_at=None, campaign__closed_at=None, campaign__deadline__gte=today())
+        return is_awaited | (~Q(remarks="") & Q(settled_at=None))
+
+    def prepare(self, rows: QuerySet[Confirmation], reading: Reading) -> QuerySet[Confirmation]:
+        confirmations = rows.with_progress()  # type: ignore[attr-defined]
+        return confirmations.select_related("campaign", "organisation", "recipient")
+
+    def describe(self, row: Any, reading: Reading) -> Sentence:
+        from association.membership.confirmations.backoffice import confirmations
+
+        details = []
+        if row.asked_on:
+            request = f"Demandée le {french_date(row.asked_on)}"
+            if row.recipient and not reading.is_person:
+                request = format_html("{} à {}", request, link_to_record(row.recipient))
+            details.append(request)
+        status = status_tag(confirmations.format_progress(row), confirmations.get_progress_tone(row))
+        actions = get_transition_actions([confirmations.SettleRemarksView], row, reading)
+        return Sentence(self.name_confirmation(row, reading), details, status, actions)
+
+    def summarise(self, rows: Sequence[Confirmation], reading: Reading) -> list[str]:
+        items = []
+        for row in rows:
+            state = "changements de personnes à traiter" if row.answered_at else "sans réponse"
+            items.append(format_html("{} : {}", self.name_confirmation(row, reading), state))
+        return items
+
+    def name_confirmation(self, confirmation: Confirmation, reading: Reading) -> str:
+        name = link_to_record(confirmation, str(confirmation.campaign))
+        if reading.is_person:
+            return format_html("{}, pour {}", name, link_to_record(confirmation.organisation))
+        return name

@@ -1,0 +1,108 @@
+"""What an organisation's record tells of its dues. None is told beside its call, which is an invoice."""
+
+from collections.abc import Sequence
+from functools import cached_property
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.urls import reverse
+from django.utils.html import format_html
+
+from association.finance.customer_accounts import Account
+from association.finance.involvements import VIEW_PERMISSION, describe_absorbed, describe_owed
+from association.finance.models import Invoice
+from association.finance.querysets import WHOLE_LEDGER_PERMISSION, build_is_unpaid
+from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
+from association.involvements.transitions import get_transition_actions
+from association.membership.models import Due
+from cms.backoffice.display import link_to_record, status_tag
+from cms.backoffice.link_permissions import link_if_allowed
+from cms.core.french import euros
+
+
+class DueInvolvement(Involvement[Due]):
+    model = Due
+    permissions = ("membership.view_due",)
+    topic = Topic.INVOICES
+    includes_sites = False
+
+    def prepare(self, rows: QuerySet[Due], reading: Reading) -> QuerySet[Due]:
+        dues = rows.with_balance()  # type: ignore[attr-defined]
+        return dues.select_related("membership__organisation", "invoice__organisation")
+
+    def describe(self, row: Due, reading: Reading) -> Sentence:
+        from association.membership.dues.backoffice.dues import format_state, get_due_tone
+        from association.membership.dues.backoffice.dues_actions import CallDueView
+
+        text = format_html("{} : {}", link_to_record(row, f"Cotisation {row.year}"), euros(row.net_amount))
+        if row.debtor != reading.record:
+            return Sentence(text, [format_html("Reprise par « {} »", link_to_record(row.debtor))])
+        details = []
+        if row.membership.organisation != reading.record:
+            details.append(format_html("Reprise de « {} »", link_to_record(row.membership.organisation)))
+        if row.reduction_reason:
+            details.append(f"Réduction : {row.reduction_reason}")
+        if row.paid and row.outstanding:
+            details.append(f"Reçu {euros(row.paid)}, reste {euros(row.outstanding)}")
+        status = status_tag(format_state(row), get_due_tone(row))
+        return Sentence(text, details, status, get_transition_actions([CallDueView], row, reading))
+
+
+@register
+class UncalledDues(DueInvolvement):
+    """The dues that have no invoice: those that await their call, which are current, and the exempt ones."""
+
+    code = "uncalled_due"
+    label = "Cotisations à appeler"
+    organisation = ("membership__organisation",)
+    start = "created_at"
+    position = 30
+
+    def get_rows(self) -> QuerySet[Due]:
+        return Due.objects.filter(invoice=None)
+
+    @cached_property
+    def is_to_call(self) -> Q:
+        return Q(Exists(Due.objects.filter(pk=OuterRef("pk")).to_call()))
+
+    def get_current_filter(self) -> Q:
+        return self.is_to_call
+
+
+@register
+class CalledDues(DueInvolvement):
+    """The dues that were called, for a user who may not read their invoices. The unpaid ones are current."""
+
+    code = "called_due"
+    label = "Cotisations"
+    organisation = ("membership__organisation", "invoice__organisation")
+    start = "invoice__issued_on"
+    line = Line.OWED
+    position = 5
+
+    def get_rows(self) -> QuerySet[Due]:
+        return Due.objects.filter(invoice__isnull=False)
+
+    def is_readable(self, reading: Reading) -> bool:
+        reads_calls = reading.user.has_perms([VIEW_PERMISSION, WHOLE_LEDGER_PERMISSION])
+        return super().is_readable(reading) and not reads_calls
+
+    @cached_property
+    def is_unpaid(self) -> Q:
+        return build_is_unpaid(Invoice, "invoice__")
+
+    def get_current_filter(self) -> Q:
+        return self.is_unpaid
+
+    def summarise(self, rows: Sequence[Due], reading: Reading) -> list[str]:
+        organisation = reading.record
+        ledger = Account.of_dues()
+        account = ledger.for_organisation(organisation)
+        owed = describe_owed(account, "les cotisations")
+        if account.owed:
+            url = reverse("due:index", query={"unpaid": "yes", "q": str(organisation)})
+            owed = format_html("{} · {}", owed, link_if_allowed(url, "Détail"))
+        items = [owed]
+        if account.credit:
+            items.append(f"Trop-perçu sur les cotisations : {euros(account.credit)}")
+        absorbed = ledger.get_absorbed_accounts(organisation)
+        return items + [describe_absorbed(body, part) for body, part in absorbed.items()]

@@ -1,0 +1,177 @@
+"""What an organisation's record tells of its membership, its events and its colleges."""
+
+from datetime import timedelta
+from typing import Any
+
+from django.db.models import Case, DateField, F, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models.functions import Cast
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.html import format_html
+
+from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
+from association.involvements.transitions import get_transition_actions
+from association.membership.backoffice.requirements import (
+    annotate_missing_signatures,
+    get_missing_requirements,
+)
+from association.membership.leaving.models import Resignation
+from association.membership.models import CollegePeriod, Membership, MembershipEvent
+from association.membership.rules.lifecycle import DEPARTURE_EVENTS, EventKind
+from cms.backoffice.display import Tone, link_to_record, status_tag, tone_by
+from cms.core.dated import today
+from cms.core.french import format_list, format_since, french_date
+
+VIEW_PERMISSION = "membership.view_membership"
+CHANGE_PERMISSION = "membership.change_membership"
+#: The reasons for these events are grievances against a member, which only decision makers may read.
+CONFIDENTIAL_REASON_KINDS = (EventKind.SUSPENSION, EventKind.EXCLUSION, EventKind.REFUSAL)
+
+
+class MembershipInvolvement[Row: Any](Involvement[Row]):
+    """Rows that belong to a membership. A site that has joined in its own name has its own."""
+
+    permissions: tuple[str, ...] = (VIEW_PERMISSION,)
+    topic = Topic.MEMBERSHIP
+    organisation: tuple[str, ...] = ("membership__organisation",)
+    includes_sites = False
+
+
+@register
+class Memberships(MembershipInvolvement[Membership]):
+    """The membership that has not ended. The thread tells its events instead of its dates."""
+
+    code = "membership"
+    label = "Adhésion"
+    model = Membership
+    organisation = ("organisation",)
+    end = "ended_on"
+    position = 10
+
+    def prepare(self, rows: QuerySet[Membership], reading: Reading) -> QuerySet[Membership]:
+        return annotate_missing_signatures(rows.with_college())  # type: ignore[attr-defined]
+
+    def describe(self, row: Any, reading: Reading) -> Sentence:
+        from association.membership.backoffice.membership_actions import RECORD_KEEPING_VIEWS
+        from association.membership.backoffice.memberships import STATUS_TONES
+
+        text = f"Membre {format_since(row.active_from)}" if row.active_from else "Demande d’adhésion"
+        if row.active_from and row.active_from > today():
+            text = f"Membre à partir du {french_date(row.active_from)}"
+        if row.ended_on:
+            text += f", jusqu’au {french_date(row.last_day)}"
+        details = []
+        if row.college_name:
+            details.append(f"Collège : {row.college_name}")
+        if row.territorial_network:
+            details.append(f"Adhère par l’intermédiaire de : {row.territorial_network}")
+        if missing := get_missing_requirements(row):
+            details.append(f"Il manque : {format_list(missing)}")
+        get_tone = tone_by("status", **STATUS_TONES)
+        status = status_tag(row.get_status_display(), get_tone(row))
+        return Sentence(text, details, status, get_transition_actions(RECORD_KEEPING_VIEWS, row, reading))
+
+
+@register
+class MembershipEvents(MembershipInvolvement[MembershipEvent]):
+    """Admissions, suspensions and departures. One that is decided for a later day is current."""
+
+    code = "membership_event"
+    label = "Événements d’adhésion"
+    model = MembershipEvent
+    start = "displayed_on"
+    recorded_at = "recorded_at"
+    position = 20
+    related = (
+        "recorded_by",
+        "membership__organisation",
+        "membership__merged_into",
+        "membership__resignation",
+    )
+    covers = ("membership.Membership.merged_into",)
+
+    def get_rows(self) -> QuerySet[MembershipEvent]:
+        """Annotate `displayed_on`, which is the SQL equivalent of `get_displayed_date()`."""
+        day_before = Cast(F("on") - timedelta(days=1), DateField())
+        displayed_on = Case(When(kind__in=sorted(DEPARTURE_EVENTS), then=day_before), default=F("on"))
+        return MembershipEvent.objects.annotate(displayed_on=displayed_on)
+
+    def filter_by_record(
+        self, rows: QuerySet[MembershipEvent], reading: Reading
+    ) -> QuerySet[MembershipEvent]:
+        """Add the mergers by which the organisation absorbed other members."""
+        is_own = Q(membership__organisation=reading.record)
+        return rows.filter(is_own | Q(membership__merged_into=reading.record, kind=EventKind.MERGER))
+
+    def get_current_filter(self) -> Q:
+        return Q(on__gt=today())
+
+    def describe(self, row: Any, reading: Reading) -> Sentence:
+        user = reading.user
+        details = [row.decision]
+        actions = []
+        if row.kind not in CONFIDENTIAL_REASON_KINDS or user.has_perm("membership.decide_membership"):
+            details.append(row.reason)
+        resignation = getattr(row.membership, "resignation", None)
+        if row.kind == EventKind.RESIGNATION and resignation and user.has_perm(CHANGE_PERMISSION):
+            details.append(describe_resignation(resignation))
+            if resignation.letter:
+                url = reverse("membership:resignation_letter", args=[resignation.pk])
+                actions.append(Action("Télécharger la lettre", url))
+        author = f" par {row.recorded_by}" if row.recorded_by else ""
+        details.append(f"Saisi le {timezone.localdate(row.recorded_at):%d/%m/%Y}{author}")
+        status = ""
+        if row.on > today():
+            status = status_tag("À venir", Tone.INFO)
+            label = "Dernier jour d’adhésion" if row.kind in DEPARTURE_EVENTS else "Date d’effet"
+            details.insert(0, f"{label} : {french_date(row.displayed_on)}")
+        return Sentence(self.name_event(row, reading), list(filter(None, details)), status, actions)
+
+    def name_event(self, event: MembershipEvent, reading: Reading) -> str:
+        membership = event.membership
+        if event.kind != EventKind.MERGER or not membership.merged_into:
+            return event.get_kind_display()
+        if membership.organisation == reading.record:
+            return format_html("Fusion dans « {} »", link_to_record(membership.merged_into))
+        return format_html("Fusion : absorbe « {} »", link_to_record(membership.organisation))
+
+
+def describe_resignation(resignation: Resignation) -> str:
+    letter = f"Lettre du {french_date(resignation.letter_date)}," if resignation.letter_date else "Lettre"
+    text = f"{letter} reçue le {french_date(resignation.received_on)}"
+    if signatory := ", ".join(filter(None, (resignation.signatory, resignation.capacity))):
+        text += f", signée par {signatory}"
+    return text
+
+
+@register
+class Colleges(MembershipInvolvement[CollegePeriod]):
+    """The first college of a membership, and its changes. One that is decided for a later day is current."""
+
+    code = "college"
+    label = "Changements de collège"
+    model = CollegePeriod
+    start = "start_on"
+    position = 30
+
+    def get_current_filter(self) -> Q:
+        return Q(start_on__gt=today())
+
+    def prepare(self, rows: QuerySet[CollegePeriod], reading: Reading) -> QuerySet[CollegePeriod]:
+        earlier = CollegePeriod.objects.filter(
+            membership=OuterRef("membership"), start_on__lt=OuterRef("start_on")
+        )
+        former_college = Subquery(earlier.order_by("-start_on").values("college__name")[:1])
+        return rows.select_related("college").annotate(former_college=former_college)
+
+    def describe(self, row: Any, reading: Reading) -> Sentence:
+        college = link_to_record(row.college)
+        if row.former_college:
+            text = format_html("Changement de collège : {} → {}", row.former_college, college)
+        else:
+            text = format_html("Collège : {}", college)
+        details = [row.decision] if row.decision else []
+        if row.start_on <= today():
+            return Sentence(text, details)
+        details.insert(0, f"À partir du {french_date(row.start_on)}")
+        return Sentence(text, details, status_tag("À venir", Tone.INFO))

@@ -1,0 +1,118 @@
+"""What a record tells of online applications, of signatures, and of the links that ask for them."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.urls import reverse
+from django.utils.html import format_html
+
+from association.involvements.registry import Action, Line, Reading, Sentence, register
+from association.membership.involvements import CHANGE_PERMISSION, MembershipInvolvement
+from association.membership.joining.rules.campaigns import CampaignState
+from association.membership.models import Application, Signature, SigningLink
+from association.membership.rules.lifecycle import Status
+from cms.backoffice.display import Tone, link_to_record, status_tag
+from cms.core.dated import today
+from cms.core.french import french_date
+
+SIGN_PERMISSION = "membership.sign_membership"
+
+
+@register
+class Applications(MembershipInvolvement[Application]):
+    code = "application"
+    label = "Candidatures en ligne"
+    model = Application
+    permissions = ("membership.view_application",)
+    organisation = ("organisation", "membership__organisation")
+    start = "created_at"
+    line = Line.OPEN
+    position = 40
+
+    def get_rows(self) -> QuerySet[Application]:
+        """Leave out those whose address is not confirmed: anybody can apply in the name of a hospital."""
+        return Application.objects.exclude(state=Application.State.UNCONFIRMED)
+
+    def get_current_filter(self) -> Q:
+        return Q(state__in=[Application.State.RECEIVED, Application.State.CORRECTION])
+
+    def describe(self, row: Application, reading: Reading) -> Sentence:
+        from association.membership.joining.backoffice.applications import get_application_tone
+
+        status = status_tag(row.get_state_display(), get_application_tone(row))
+        return Sentence(
+            link_to_record(row, "Candidature en ligne"), [f"Contact : {row.contact_name}"], status
+        )
+
+    def summarise(self, rows: Sequence[Application], reading: Reading) -> list[str]:
+        return [link_to_record(row, f"Candidature : {row.get_state_display().lower()}") for row in rows]
+
+
+@register
+class Signatures(MembershipInvolvement[Signature]):
+    code = "signature"
+    label = "Signatures"
+    model = Signature
+    start = "signed_on"
+    recorded_at = "created_at"
+    related = ("text", "online")
+
+    def describe(self, row: Signature, reading: Reading) -> Sentence:
+        online = getattr(row, "online", None)
+        details = [row.signed_by, "en ligne" if online else "sur papier"]
+        if row.scan:
+            details.append("exemplaire joint")
+        actions = []
+        # These files bear a signature or an address, so their views want one of these permissions.
+        if reading.user.has_perm(CHANGE_PERMISSION) or reading.user.has_perm(SIGN_PERMISSION):
+            if online:
+                actions.append(Action("Preuve (PDF)", reverse("membership:proof", args=[online.pk])))
+            if row.scan:
+                actions.append(Action("Exemplaire signé", reverse("membership:scan", args=[row.pk])))
+        return Sentence(f"Signature : {row.text}", [" · ".join(details)], actions=actions)
+
+
+@register
+class SigningLinks(MembershipInvolvement[SigningLink]):
+    """The requests to sign. One is current while it works and its signature is awaited."""
+
+    code = "signing_link"
+    label = "Liens de signature"
+    model = SigningLink
+    permissions = (SIGN_PERMISSION,)
+    person = ("person",)
+    start = "sent_at"
+    line = Line.OPEN
+    position = 45
+
+    def get_current_filter(self) -> Q:
+        signatures = Signature.objects.filter(
+            membership=OuterRef("membership"), text=OuterRef("campaign__text")
+        )
+        for_campaign = Q(~Exists(signatures), campaign__state=CampaignState.OPEN)
+        for_admission = Q(campaign=None, membership__status=Status.ADMITTED)
+        works = Q(revoked_at=None, expires_on__gte=today(), membership__ended_on=None)
+        return works & (for_campaign | for_admission)
+
+    def prepare(self, rows: QuerySet[SigningLink], reading: Reading) -> QuerySet[SigningLink]:
+        rows = rows.select_related("campaign__text", "person", "membership__organisation")
+        return rows.annotate(is_awaited=self.get_current_filter())
+
+    def describe(self, row: Any, reading: Reading) -> Sentence:
+        text = format_html("Lien de signature : {}", self.name_subject(row, reading))
+        recipient = row.email
+        if row.person and not reading.is_person:
+            recipient = format_html("{} ({})", link_to_record(row.person), row.email)
+        validity = "annulé" if row.revoked_at else f"valable jusqu’au {french_date(row.expires_on)}"
+        status = status_tag("Signature attendue", Tone.WARNING) if row.is_awaited else ""
+        return Sentence(text, [format_html("Envoyé à {}, {}", recipient, validity)], status)
+
+    def summarise(self, rows: Sequence[SigningLink], reading: Reading) -> list[str]:
+        return [format_html("Signature attendue : {}", self.name_subject(row, reading)) for row in rows]
+
+    def name_subject(self, link: SigningLink, reading: Reading) -> str:
+        subject = link_to_record(link.campaign, str(link.campaign.text)) if link.campaign else "admission"
+        if reading.is_person:
+            return format_html("{}, pour {}", subject, link_to_record(link.membership.organisation))
+        return subject

@@ -1,0 +1,90 @@
+"""What a record tells of representatives: whom to call at an organisation, and whom a person represents."""
+
+from collections.abc import Sequence
+
+from django.db.models import QuerySet
+from django.urls import reverse
+from django.utils.html import format_html, format_html_join
+
+from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
+from association.involvements.transitions import get_transition_actions
+from association.membership.representatives.models import Representative
+from association.membership.representatives.querysets import CONTACT_PROBLEMS
+from association.organisations.involvements import format_period, join_parts
+from cms.backoffice.display import Tone, link_to_record, mailto, phone_link, status_tag
+from cms.core.dated import has_ended
+
+
+@register
+class Representatives(Involvement[Representative]):
+    code = "representative"
+    label = "Représentants"
+    model = Representative
+    permissions = ("membership.view_representative",)
+    topic = Topic.ROLES
+    person = ("person",)
+    organisation = ("organisation",)
+    includes_sites = False
+    start = "start_on"
+    end = "end_on"
+    line = Line.CALL
+    position = 10
+
+    def get_line(self, reading: Reading) -> Line:
+        return Line.SEATS if reading.is_person else Line.CALL
+
+    def prepare(self, rows: QuerySet[Representative], reading: Reading) -> QuerySet[Representative]:
+        terms = rows.with_contact().order_by("-kind", "start_on", "pk")  # type: ignore[attr-defined]
+        if reading.is_person:
+            return terms.select_related("organisation")
+        return terms.select_related("person").prefetch_related("person__emails")
+
+    def describe(self, row: Representative, reading: Reading) -> Sentence:
+        from association.membership.representatives.backoffice import representative_actions
+
+        details = [self.format_contact(row, reading), format_period(row)]
+        if row.decision:
+            details.append(f"Désigné par : {row.decision}")
+        actions = get_transition_actions(representative_actions.REPRESENTATIVE_ACTION_VIEWS, row, reading)
+        return Sentence(
+            self.name_term(row, reading), list(filter(None, details)), format_status(row), actions
+        )
+
+    def summarise(self, rows: Sequence[Representative], reading: Reading) -> list[str]:
+        terms = [row for row in rows if row.is_active()]
+        if reading.is_person:
+            return [self.name_term(row, reading) for row in terms]
+        items = []
+        for row in terms:
+            name = format_html("{}, {}", link_to_record(row.person), row.get_kind_display().lower())
+            items.append(join_parts(name, self.format_contact(row, reading)))
+        return items
+
+    def get_actions(self, reading: Reading) -> list[Action]:
+        if reading.is_person or not reading.user.has_perm("membership.add_representative"):
+            return []
+        url = reverse("representative:add", query={"organisation": reading.record.pk})
+        return [Action("Désigner un représentant", url)]
+
+    def name_term(self, term: Representative, reading: Reading) -> str:
+        other_side = term.organisation if reading.is_person else term.person
+        return format_html(
+            "Représentant {} : {}", term.get_kind_display().lower(), link_to_record(other_side)
+        )
+
+    def format_contact(self, term: Representative, reading: Reading) -> str:
+        """Return how to reach today's representative. The telephone is for those who may read people."""
+        if reading.is_person or not term.is_active():
+            return ""
+        phone = term.person.phone if reading.user.has_perm("people.view_person") else ""
+        return join_parts(phone_link(phone), mailto(term.person.preferred_email))
+
+
+def format_status(term: Representative) -> str:
+    """Return what staff should check about a term loaded by `with_contact()`."""
+    if has_ended(term):
+        return ""
+    if not term.is_active():
+        return status_tag("À venir", Tone.INFO)
+    problems = [label for name, label in CONTACT_PROBLEMS.items() if not getattr(term, name)]
+    return format_html_join(" ", "{}", ((status_tag(label, Tone.WARNING),) for label in problems))
