@@ -246,6 +246,11 @@ class PresenceAnnotation(TypedDict):
     is_present: bool
 
 
+class Attendance(TypedDict):
+    was_present: bool
+    was_represented: bool
+
+
 class ParticipantQuerySet(BaseQuerySet):
     def voting(self) -> Self:
         """Keep the participants that have voting rights, and so count towards the quorum."""
@@ -253,6 +258,23 @@ class ParticipantQuerySet(BaseQuerySet):
 
     def on_roll(self) -> Self:
         return self.filter(removed_at=None)
+
+    def of_held_meetings(self) -> Self:
+        """Keep the participants of the meetings that were held, and whose attendance Maillage recorded."""
+        return self.filter(
+            meeting__state__in=MeetingState.held(),
+            meeting__is_recorded_afterwards=False,
+            meeting__is_consultation=False,
+        )
+
+    def with_attendance(self) -> ParticipantQuerySet[WithAnnotations[Participant, Attendance]]:
+        """Annotate `was_present` (somebody came) and `was_represented` (the holder of its proxy came)."""
+        presences = self.model._meta.get_field("presences").related_model.objects
+        proxies = self.model._meta.get_field("given_proxies").related_model.objects
+        used = proxies.filter(giver=OuterRef("pk"), ended_at=None, holder__presences__isnull=False)
+        return self.annotate(
+            was_present=Exists(presences.filter(participant=OuterRef("pk"))), was_represented=Exists(used)
+        )
 
     def with_seat_changes(self) -> ParticipantQuerySet[WithAnnotations[Participant, SeatChanges]]:
         """Alias `is_current` and annotate `remaining_person`, which say who may act for a seat.

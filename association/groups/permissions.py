@@ -13,6 +13,8 @@ if TYPE_CHECKING:
 #: The coordination team edits these models. The staff who convene, train or e-mail members can view them, as
 #: they can view the members.
 GROUP_MODEL_NAMES = ("workinggroup", "grouprole", "groupmeeting")
+#: Either one opens the attendees, the decisions, the actions and the minutes of meetings.
+MEETING_DETAILS_PERMISSIONS = ("groups.report_workinggroup", "groups.change_groupmeeting")
 
 
 def can_view_meeting_details(user: User) -> bool:
@@ -20,7 +22,7 @@ def can_view_meeting_details(user: User) -> bool:
 
     Training and newsletter managers only need to know that a meeting takes place.
     """
-    return user.has_perm("groups.report_workinggroup") or user.has_perm("groups.change_groupmeeting")
+    return any(user.has_perm(permission) for permission in MEETING_DETAILS_PERMISSIONS)
 
 
 # The network administrator has the permissions of every role.

@@ -4,7 +4,6 @@ from django.templatetags.static import static
 from django.utils.html import format_html
 from wagtail import hooks
 
-from association.groups.backoffice import person_sections as person_sections
 from association.groups.backoffice import reports as reports
 from association.groups.backoffice.groups import groups
 from association.groups.backoffice.meetings import meetings

@@ -11,7 +11,7 @@ from wagtail.admin.ui.tables import Column
 
 from association.governance.models import Resolution
 from association.people.backoffice.choosers import person_chooser
-from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
 from cms.backoffice.transitions import TransitionView
@@ -22,6 +22,7 @@ from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
 from observatory.reports.backoffice.editions import ResolutionChoiceField
 from steering.agreements import services
+from steering.agreements.status_tones import get_agreement_tone
 from steering.backoffice import child_tables
 from steering.backoffice.kinds import KindCreateView, KindDependentForm
 from steering.models import Agreement
@@ -226,13 +227,7 @@ class AgreementViewSet(RecordViewSet):
             "status_display",
             label="Statut",
             width="9rem",
-            tone=tone_by(
-                "status_display",
-                info=["À venir"],
-                success=["En vigueur"],
-                warning=["À renouveler"],
-                danger=["Échue"],
-            ),
+            tone=get_agreement_tone,
         ),
     ]
     export = [

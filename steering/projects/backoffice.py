@@ -5,9 +5,7 @@ from django.urls import reverse
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 
-from association.people.backoffice import sections as person_sections
 from association.people.backoffice.choosers import person_chooser
-from association.people.models import Person, User
 from association.people.services.follow_up_tasks import notify_responsible
 from care.page_urls import get_public_page_url
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, link_to_record, status_tag, tone_by
@@ -76,26 +74,6 @@ def build_steps_table(project: Project) -> child_tables.ChildTable:
         ),
         after_save=notify_responsible,
     )
-
-
-@person_sections.register_section
-def build_person_steps_section(person: Person, user: User) -> TableSection | None:
-    """Build the section that lists the reviews and other steps entrusted to a person, if there are any."""
-    if not user.has_perm("steering.view_project"):
-        return None
-    steps = Step.objects.filter(responsible=person).select_related("project").order_by("-pk")
-    rows = [
-        [
-            link_to_record(step.project),
-            step.project.get_kind_display(),
-            step.title,
-            french_date(step.due_on),
-            format_step_status(step),
-        ]
-        for step in steps
-    ]
-    headings = ["Projet", "Nature", "Objet", "Échéance", "Statut"]
-    return TableSection("Relectures et tâches de projets", headings, rows, tab="Rôles") if rows else None
 
 
 class ProjectForm(KindDependentForm):

@@ -1,12 +1,10 @@
 """Tests of projects, their child records, their public pages and data shared with third parties."""
 
 import pytest
-from django.contrib.auth.models import AnonymousUser
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from cms.backoffice.roles import Role
 from steering.models import Attachment, Call, Project, Step
-from steering.projects.backoffice import build_person_steps_section
 from steering.services import save_child_row
 from steering.tasks import remind
 from tests import factories
@@ -65,7 +63,7 @@ def test_step_assignee_is_notified_once_then_when_late_unless_project_ended(dire
     assert "Ligne retirée" in director_client.get(f"/admin/project/history/{review.pk}/").text
 
 
-def test_review_needs_a_correspondent_and_shows_on_her_record(director_client):
+def test_review_needs_a_correspondent(director_client):
     review = steering_factories.create_project(kind="relecture", title="Côlon")
     anne = factories.create_person()
     form = director_client.get(line(review, "steps")).context["form"]
@@ -73,10 +71,8 @@ def test_review_needs_a_correspondent_and_shows_on_her_record(director_client):
     assert set(director_client.post(line(review, "steps"), {"title": "Côlon"}).context["form"].errors) == {
         "responsible"
     }
-    assert review.get_backoffice_url() not in director_client.get(anne.get_backoffice_url()).text
     director_client.post(line(review, "steps"), {"title": "Côlon", "responsible": anne.pk})
-    assert review.get_backoffice_url() in director_client.get(anne.get_backoffice_url()).text
-    assert build_person_steps_section(anne, AnonymousUser()) is None
+    assert review.steps.get().responsible == anne
 
 
 def test_child_record_is_reachable_only_through_its_parent(director_client):

@@ -3,10 +3,10 @@
 from datetime import date
 from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import QuerySet
 from django.db.models.functions import TruncDate
 
-from association.governance.models import Meeting, Participant, Presence, Proxy
+from association.governance.models import Participant
 from association.membership.confirmations.confirmed_parts import ParticipationPart, register_participation
 from association.organisations.models import Organisation
 from cms.core.french import french_date
@@ -18,13 +18,8 @@ def get_participations(organisation_id: Any) -> QuerySet[Any]:
     Args:
         organisation_id: A primary key, or an OuterRef to one.
     """
-    proxies = Proxy.objects.filter(giver=OuterRef("pk"), ended_at=None, holder__presences__isnull=False)
-    rows = Participant.objects.filter(organisation=organisation_id, meeting__state__in=Meeting.State.held())
-    return rows.filter(meeting__is_recorded_afterwards=False, meeting__is_consultation=False).annotate(
-        day=TruncDate("meeting__starts_at"),
-        was_present=Exists(Presence.objects.filter(participant=OuterRef("pk"))),
-        was_represented=Exists(proxies),
-    )
+    rows = Participant.objects.filter(organisation=organisation_id).of_held_meetings()
+    return rows.with_attendance().annotate(day=TruncDate("meeting__starts_at"))
 
 
 def format_attendance(participant: Any) -> str:

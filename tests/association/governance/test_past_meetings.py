@@ -4,7 +4,6 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
-from association.governance.meetings.backoffice.member_attendance import get_participations
 from association.governance.meetings.espace.my_meetings import get_past_participations
 from association.governance.models import RegisterEntry
 from association.governance.register.services import verify_register
@@ -37,5 +36,5 @@ def test_past_meeting_enters_the_register_with_its_signed_minutes(secretary_clie
     assert not Message.objects.exists()
 
     participant = get_participant(meeting, "Hôpitaux 1")
-    assert not get_participations(participant.organisation_id).exists(), "nobody is counted as absent"
+    assert not participant.meeting.participants.of_held_meetings().exists(), "nobody is counted as absent"
     assert list(get_past_participations(create_account_for(participant.person))) == [participant]

@@ -1,8 +1,4 @@
-"""The « Mandats » viewset, and the mandate sections on the detail pages of people and organisations."""
-
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+"""The « Mandats » viewset."""
 
 from wagtail.admin.ui.tables import Column
 
@@ -11,21 +7,12 @@ from association.governance.bodies.backoffice.mandate_actions import MANDATE_ACT
 from association.governance.bodies.backoffice.seats import MandateFilterSet
 from association.governance.mail_audiences import MANDATE_HOLDERS
 from association.governance.models import Mandate
-from association.organisations.backoffice import sections as organisation_sections
-from association.people.backoffice import sections as person_sections
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record, mailto
+from cms.backoffice.display import AbsoluteDateColumn, mailto
 from cms.backoffice.filters import get_as_of_date
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import Notice, RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import french_date
-
-if TYPE_CHECKING:
-    from association.organisations.models import Organisation
-    from association.people.models import Person, User
-
-
-VIEW_PERMISSION = "governance.view_mandate"
 
 
 def format_email_link(mandate: Mandate) -> str:
@@ -112,47 +99,6 @@ class MandateViewSet(RecordViewSet):
         on = get_as_of_date(request)
         rows = Mandate.objects.select_related("seat__body", "seat__college", "person", "organisation")
         return rows.prefetch_related("person__emails").with_organisation_link(on).with_membership(on)
-
-
-@person_sections.register_section
-def build_person_section(person: Person, user: User) -> TableSection | None:
-    """Build the section that lists all of a person's mandates, current ones first."""
-    if not user.has_perm(VIEW_PERMISSION):
-        return None
-    rows = person.mandates.select_related("seat__body", "organisation")
-    rows = sorted(rows, key=lambda row: (not row.is_active(), -row.start_on.toordinal()))
-    cells = [
-        [
-            link_to_record(row, f"{row.get_kind_display()}, {row.seat}"),
-            link_to_record(row.organisation) if row.organisation else "",
-        ]
-        + [french_date(row.start_on), row.last_day_display]
-        for row in rows
-    ]
-    headings = ["Siège", "Organisation", "À partir du", "Jusqu’au"]
-    return TableSection("Mandats dans les instances", headings, cells, "Dans aucune instance.", tab="Rôles")
-
-
-@organisation_sections.register_section(tab="Participation", permission=VIEW_PERMISSION)
-def build_organisation_section(organisation: Organisation, user: User) -> TableSection | None:
-    """Build the section that lists the mandates held today on behalf of an organisation."""
-    rows = organisation.mandates.active().select_related("seat__body", "person")
-    cells = [
-        [
-            link_to_record(row, f"{row.get_kind_display()}, {row.seat}"),
-            link_to_record(row.person),
-            row.last_day_display,
-        ]
-        for row in rows
-    ]
-    headings = ["Siège", "Personne", "Jusqu’au"]
-    return TableSection(
-        "Sièges dans les instances",
-        headings,
-        cells,
-        "Personne ne siège pour cette organisation.",
-        tab="Participation",
-    )
 
 
 mandates = MandateViewSet()

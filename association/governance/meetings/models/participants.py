@@ -75,6 +75,9 @@ class Participant(models.Model):
     #: Annotated by `with_answer()`.
     answer: str | None
     answer_deputy: int | None
+    #: Annotated by `with_attendance()`.
+    was_present: bool
+    was_represented: bool
 
     objects = ParticipantQuerySet.as_manager()
 

@@ -1,0 +1,116 @@
+"""The seats and the offices that a person holds, on behalf of an organisation or not."""
+
+from collections.abc import Sequence
+from datetime import timedelta
+
+from django.db.models import Case, DateField, F, Q, QuerySet, When
+from django.db.models.functions import Cast
+from django.utils.html import format_html
+
+from association.governance.models import Mandate, Seat
+from association.involvements.registry import (
+    Involvement,
+    Line,
+    Reading,
+    Sentence,
+    Topic,
+    declare_no_involvement,
+    register,
+)
+from association.involvements.sentences import describe_period, offer_transitions
+from cms.backoffice.display import Tone, link_to_record, status_tag
+from cms.core.dated import ends_after_q, today
+from cms.core.french import format_count
+
+OFFICE_RANKS = {office: rank for rank, office in enumerate(Seat.Office.values)}
+
+
+@register
+class Mandates(Involvement[Mandate]):
+    code = "seat"
+    label = "Sièges dans les instances"
+    model = Mandate
+    permissions = ("governance.view_mandate",)
+    topic = Topic.ROLES
+    person = ("person",)
+    organisation = ("organisation",)
+    start = "start_on"
+    end = "day_after_last"
+    line = Line.SEATS
+    position = 30
+    related = ("seat__body", "seat__college", "person", "organisation")
+
+    def get_rows(self) -> QuerySet[Mandate]:
+        # A mandate that an election ends lasts until the proclamation: see `Mandate.last_day`.
+        next_day = Cast(F("end_on") + timedelta(days=1), DateField())
+        by_election = When(end_reason=Mandate.EndReason.ELECTION, then=next_day)
+        return Mandate.objects.annotate(day_after_last=Case(by_election, default="end_on"))
+
+    def get_current_filter(self) -> Q:
+        return ends_after_q(today())
+
+    def describe(self, row: Mandate, reading: Reading) -> Sentence:
+        from association.governance.bodies.backoffice import mandate_actions
+
+        period = describe_period(row.start_on, row.last_day)
+        if row.renewal_year and not row.end_on:
+            period = f"{period}, {row.end_display}"
+        views = (mandate_actions.ReplaceMandateView, mandate_actions.EndMandateView)
+        return Sentence(
+            _describe_mandate(row, reading),
+            details=[period],
+            status=status_tag("À venir", Tone.INFO) if row.start_on > today() else "",
+            actions=offer_transitions("mandate", row, views, reading),
+        )
+
+    def describe_end(self, row: Mandate, reading: Reading) -> Sentence:
+        text = format_html("Fin du mandat : {}", _describe_mandate(row, reading))
+        return Sentence(text, details=[row.get_end_reason_display()] if row.has_specific_end_reason else [])
+
+    def summarise(self, rows: Sequence[Mandate], reading: Reading) -> list[str]:
+        """Name each office, the presidency first, then sum up the seats of each body."""
+        held = [row for row in rows if row.is_active()]
+        offices = sorted(filter(_is_office, held), key=lambda row: OFFICE_RANKS[row.seat.office])
+        items = [_summarise_office(row, reading) for row in offices]
+        for body in dict.fromkeys(row.seat.body for row in held):
+            in_body = [row for row in held if row.seat.body == body]
+            if not all(map(_is_office, in_body)):
+                items.append(format_html("{}{}", link_to_record(body), _count_seats(in_body, reading)))
+        return items
+
+
+def _describe_mandate(row: Mandate, reading: Reading) -> str:
+    seat = link_to_record(row, row.seat.full_name)
+    kind = row.get_kind_display().lower()
+    if reading.is_person:
+        text = format_html("{}, {}", seat, kind)
+    else:
+        text = format_html("{} : {}, {}", seat, link_to_record(row.person), kind)
+    if row.organisation and row.organisation != reading.record:
+        return format_html("{} ({})", text, link_to_record(row.organisation))
+    return text
+
+
+def _is_office(row: Mandate) -> bool:
+    """Return whether a mandate gives an office. The deputy of an officer's seat does not hold it."""
+    return bool(row.seat.office) and row.kind == Mandate.Kind.HOLDER
+
+
+def _summarise_office(row: Mandate, reading: Reading) -> str:
+    office = link_to_record(row, f"{row.seat.get_office_display()} ({row.seat.body.short_name})")
+    return office if reading.is_person else format_html("{} : {}", office, link_to_record(row.person))
+
+
+def _count_seats(rows: Sequence[Mandate], reading: Reading) -> str:
+    """Return what follows the name of a body: « (3 sièges, 1 suppléance) »."""
+    holder_count = len([row for row in rows if row.kind == Mandate.Kind.HOLDER])
+    if reading.is_person:
+        return "" if holder_count else " (suppléance)"
+    counts = {"siège": holder_count, "suppléance": len(rows) - holder_count}
+    return f" ({', '.join(format_count(count, noun) for noun, count in counts.items() if count)})"
+
+
+declare_no_involvement(
+    "governance.OfficerDetails.person",
+    reason="The private details that the préfecture asks of an officer. The mandate tells the office.",
+)

@@ -1,0 +1,239 @@
+"""The meetings of the governing bodies: who sat in them, and whose approval or dates are awaited."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django.db.models import BigIntegerField, Exists, OuterRef, Prefetch, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce, TruncDate
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.html import format_html, format_html_join
+
+from association.governance.models import Approval, Body, Mandate, Meeting, Participant, Presence
+from association.involvements.registry import (
+    Involvement,
+    Line,
+    Reading,
+    Sentence,
+    Topic,
+    declare_no_involvement,
+    register,
+)
+from association.meetings.models import DatePollInvitee
+from association.people.models import User
+from cms.backoffice.display import Tone, link_to_record, status_tag
+from cms.backoffice.link_permissions import link_if_allowed
+from cms.core.french import french_date
+
+VIEW_MEETINGS = "governance.view_meeting"
+
+
+def get_presences() -> QuerySet[Any]:
+    """Return the presences, annotated with `sat_for_id`: the organisation on whose behalf somebody sat.
+
+    It is that of the member convened, unless the deputy of a seat holds their mandate for another one.
+    """
+    mandates = Mandate.objects.active(OuterRef("day")).filter(  # type: ignore[arg-type]
+        seat=OuterRef("participant__seat"), person=OuterRef("person")
+    )
+    own_organisation = Subquery(mandates.order_by().values("organisation")[:1])
+    return Presence.objects.alias(day=TruncDate("participant__meeting__starts_at")).annotate(
+        sat_for_id=Coalesce(own_organisation, "participant__organisation", output_field=BigIntegerField())
+    )
+
+
+@register
+class Sittings(Involvement[Participant]):
+    """The entries on the rolls of the meetings that were held.
+
+    An entry is on the records of the member convened and of whoever came in their place.
+    """
+
+    code = "meeting"
+    label = "Séances des instances"
+    model = Participant
+    #: Whoever reads the mandates may know whether a member attended, but not who came for it.
+    permissions = (VIEW_MEETINGS, "governance.view_mandate")
+    topic = Topic.MEETINGS
+    person = ("person", "presences__person")
+    organisation = ("organisation",)
+    start = "meeting__starts_at"
+    position = 30
+    covers = ("governance.Presence.person",)
+
+    def get_rows(self) -> QuerySet[Participant]:
+        # Somebody who was taken off the roll before the meeting did not miss it.
+        came = Exists(Presence.objects.filter(participant=OuterRef("pk")))
+        return Participant.objects.of_held_meetings().filter(Q(removed_at=None) | Q(came))
+
+    def is_readable(self, reading: Reading) -> bool:
+        return reading.user.has_perm(VIEW_MEETINGS) if reading.is_person else super().is_readable(reading)
+
+    def filter_by_record(self, rows: QuerySet[Participant], reading: Reading) -> QuerySet[Participant]:
+        if reading.is_person:
+            presences = Presence.objects.filter(person=reading.record)
+            return rows.filter(Q(person=reading.record) | Q(pk__in=presences.values("participant")))
+        keys = reading.keys_with_sites
+        is_convened = Q(organisation__in=keys)
+        if not reading.user.has_perm(VIEW_MEETINGS):
+            return rows.filter(is_convened)
+        deputies = Mandate.objects.filter(organisation__in=keys, kind=Mandate.Kind.DEPUTY).values("person")
+        presences = get_presences().filter(person__in=deputies, sat_for_id__in=keys)
+        return rows.filter(is_convened | Q(pk__in=presences.values("participant")))
+
+    def prepare(self, rows: Any, reading: Reading) -> QuerySet[Participant]:
+        presences = Prefetch("presences", get_presences().select_related("person"))
+        rows = rows.with_attendance().select_related("meeting__body", "person", "organisation")
+        return rows.prefetch_related(presences)
+
+    def describe(self, row: Participant, reading: Reading) -> Sentence:
+        text = describe_meeting(row.meeting)
+        if row.organisation and row.organisation != reading.record and _is_convened(row, reading):
+            text = format_html("{} ({})", text, link_to_record(row.organisation))
+        status = _format_attendance(row)
+        if not reading.user.has_perm(VIEW_MEETINGS):
+            return Sentence(text, status=status)
+        if row.was_present and not has_sat(row, reading):
+            status = status_tag("Remplacement", Tone.INFO)
+        return Sentence(text, details=_describe_attendees(row, reading), status=status)
+
+
+def describe_meeting(meeting: Meeting) -> str:
+    """Return the link to a meeting, under the name of its body."""
+    return link_to_record(meeting, str(meeting.body))
+
+
+def has_sat(row: Participant, reading: Reading) -> bool:
+    """Return whether the person, or somebody for the organisation, sat for a row of `Sittings.prepare()`."""
+    presences: Any = row.presences.all()
+    if not reading.is_person:
+        return any(presence.sat_for_id in reading.keys_with_sites for presence in presences)
+    return any(_get_attendee_id(presence) == reading.record.pk for presence in presences)
+
+
+def _get_attendee_id(presence: Presence) -> int | None:
+    is_holder = presence.capacity == Presence.Capacity.HOLDER
+    return presence.participant.person_id if is_holder else presence.person_id
+
+
+def _is_convened(row: Participant, reading: Reading) -> bool:
+    if reading.is_person:
+        return row.seat_id is None or row.person_id == reading.record.pk
+    return row.organisation_id in reading.keys_with_sites
+
+
+def _format_attendance(row: Participant) -> str:
+    if row.was_present:
+        return status_tag("Présence", Tone.SUCCESS)
+    if row.was_represented:
+        return status_tag("Pouvoir donné", Tone.INFO)
+    return status_tag("Absence", Tone.NEUTRAL)
+
+
+def _describe_attendees(row: Participant, reading: Reading) -> list[str]:
+    """Say who came, and in whose place. The person whose record is read is not named."""
+    convened = link_to_record(row.person) if row.person else ""
+    names = []
+    for presence in row.presences.all():
+        name = link_to_record(presence.person) if presence.person else presence.delegate_name or convened
+        if name and name not in names:
+            names.append(name)
+    if not names:
+        return []
+    attendees = format_html_join(", ", "{}", ((name,) for name in names))
+    if not convened or convened in names:
+        return [] if reading.is_person else [attendees]
+    if not reading.is_person:
+        return [format_html("{}, à la place de {}", attendees, convened)]
+    if has_sat(row, reading):
+        return [format_html("À la place de {}", convened)]
+    return [format_html("À sa place : {}", attendees)]
+
+
+@register
+class Approvals(Involvement[Approval]):
+    code = "approval"
+    label = "Validations et signatures"
+    model = Approval
+    permissions = (VIEW_MEETINGS,)
+    topic = Topic.MEETINGS
+    person = ("person",)
+    start = "dated_at"
+    line = Line.OPEN
+    position = 60
+    related = ("meeting__body",)
+
+    def get_rows(self) -> QuerySet[Approval]:
+        """Return the approvals that were given, and those that the meeting still awaits."""
+        is_agenda = Q(subject=Approval.Subject.AGENDA)
+        awaits_agenda = is_agenda & Q(meeting__state=Meeting.State.DRAFT)
+        awaits_signature = ~is_agenda & Q(meeting__state=Meeting.State.DRAFTED)
+        rows = Approval.objects.filter(Q(approved_at__isnull=False) | awaits_agenda | awaits_signature)
+        return rows.annotate(dated_at=Coalesce("approved_at", "requested_at"))
+
+    def get_current_filter(self) -> Q:
+        return Q(approved_at=None, comment="")
+
+    def describe(self, row: Approval, reading: Reading) -> Sentence:
+        meeting = format_html("{} du {}", describe_meeting(row.meeting), french_date(row.meeting.day))
+        if row.approved_at:
+            status = status_tag("Signé" if row.is_signature else "Validé", Tone.SUCCESS)
+        elif row.comment:
+            status = status_tag("Modification demandée", Tone.WARNING)
+        else:
+            status = status_tag("À signer" if row.is_signature else "À valider", Tone.WARNING)
+        return Sentence(format_html("{} : {}", row.get_subject_display(), meeting), status=status)
+
+    def summarise(self, rows: Sequence[Approval], reading: Reading) -> list[str]:
+        return [link_to_record(row.meeting, f"{row} ({row.meeting.body.short_name})") for row in rows]
+
+
+@register
+class DatePolls(Involvement[DatePollInvitee]):
+    """The polls under way. A poll is deleted once its date is chosen, so none is in the thread."""
+
+    code = "date_poll"
+    label = "Sondages de dates"
+    model = DatePollInvitee
+    permissions = ("governance.change_body",)
+    topic = Topic.MEETINGS
+    person = ("person",)
+    line = Line.OPEN
+    position = 70
+
+    def filter_readable(self, rows: QuerySet[DatePollInvitee], user: User) -> QuerySet[DatePollInvitee]:
+        """Keep the polls of the bodies. That of a working group is read only by its leads, in Mon espace."""
+        return rows.filter(poll__in=Body.objects.values("date_poll"))
+
+    def get_current_filter(self) -> Q:
+        return Q(poll__expires_at__gt=timezone.now())
+
+    def prepare(self, rows: QuerySet[DatePollInvitee], reading: Reading) -> QuerySet[DatePollInvitee]:
+        bodies = Body.objects.filter(date_poll=OuterRef("poll"))
+        return rows.select_related("poll").annotate(body_id=Subquery(bodies.values("pk")[:1]))
+
+    def describe(self, row: DatePollInvitee, reading: Reading) -> Sentence:
+        if row.has_answered:
+            status = status_tag("Réponse reçue", Tone.SUCCESS)
+        else:
+            status = status_tag("Sans réponse", Tone.WARNING)
+        return Sentence(_link_to_poll(row, f"Sondage de dates : {row.poll}"), status=status)
+
+    def summarise(self, rows: Sequence[DatePollInvitee], reading: Reading) -> list[str]:
+        awaited = [row for row in rows if not row.has_answered]
+        return [
+            _link_to_poll(row, f"Sondage de dates sans réponse ({row.poll.owner_name})") for row in awaited
+        ]
+
+
+def _link_to_poll(row: Any, label: str) -> str:
+    return link_if_allowed(reverse("body:sondage", args=[row.body_id]), label) if row.body_id else label
+
+
+declare_no_involvement(
+    "governance.Answer.deputy", reason="It only announces a deputy. The presence tells who came."
+)
+declare_no_involvement(
+    "governance.Meeting.president",
+    reason="A copy of who held the presidency when a consultation began, which the mandate tells.",
+)

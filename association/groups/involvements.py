@@ -1,0 +1,219 @@
+"""The roles in working groups, the meetings attended, and the actions owed."""
+
+from collections.abc import Sequence
+from datetime import timedelta
+from typing import Any
+
+from django.db.models import BigIntegerField, Case, F, OuterRef, Q, QuerySet, Subquery, Value, When
+from django.db.models.functions import Coalesce, Least
+from django.urls import reverse
+from django.utils.html import format_html
+from django.utils.text import Truncator, capfirst
+
+from association.groups.models import Action as ActionItem
+from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
+from association.groups.permissions import MEETING_DETAILS_PERMISSIONS
+from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
+from association.involvements.sentences import describe_period, offer_transitions
+from association.people.models import Affiliation
+from cms.backoffice.display import Tone, link_to_record, status_tag
+from cms.core.dated import ends_after_q, today
+
+Role = GroupRole.Role
+MAX_SUMMARY_LENGTH = 50
+
+
+def _get_represented_organisation(is_post_held: Q) -> Coalesce:
+    """Return the expression of a role's own organisation, or else of the main post among those held."""
+    posts = Affiliation.objects.filter(is_post_held, person=OuterRef("person"))
+    main_post = posts.order_by("-main", "-start_on", "pk").values("organisation")[:1]
+    return Coalesce("organisation", Subquery(main_post), output_field=BigIntegerField())
+
+
+@register
+class GroupRoles(Involvement[GroupRole]):
+    """The roles in groups. One that names no organisation counts for the person's main post of the time.
+
+    If the person changed employer meanwhile, the first one tells the start of the role, and the last one
+    holds it and tells its end.
+    """
+
+    code = "group"
+    label = "Groupes de travail"
+    model = GroupRole
+    permissions = ("groups.view_grouprole",)
+    topic = Topic.ROLES
+    person = ("person",)
+    organisation = ("first_organisation_id", "last_organisation_id")
+    start = "told_start_on"
+    end = "told_end_on"
+    line = Line.GROUPS
+    position = 40
+    covers = ("groups.GroupRole.organisation",)
+
+    def get_rows(self) -> QuerySet[GroupRole]:
+        start_on = OuterRef("start_on")
+        until = OuterRef("until")
+        on_first_day = Q(start_on__lte=start_on) & (Q(end_on=None) | Q(end_on__gt=start_on))
+        on_last_day = Q(start_on__lt=until) & (Q(end_on=None) | Q(end_on__gte=until))
+        tomorrow = Value(today() + timedelta(days=1))
+        return GroupRole.objects.alias(until=Least(Coalesce("end_on", tomorrow), tomorrow)).annotate(
+            first_organisation_id=_get_represented_organisation(on_first_day),
+            last_organisation_id=_get_represented_organisation(on_last_day),
+            told_start_on=F("start_on"),
+            told_end_on=F("end_on"),
+        )
+
+    def filter_by_record(self, rows: QuerySet[GroupRole], reading: Reading) -> QuerySet[GroupRole]:
+        if reading.is_person:
+            return rows.filter(person=reading.record).alias(is_held_here=Value(True))
+        keys = reading.keys_with_sites
+        employees = Affiliation.objects.filter(organisation__in=keys).values("person")
+        # This indexed filter spares the search for the posts of everybody else.
+        rows = rows.filter(Q(organisation__in=keys) | Q(person__in=employees))
+        is_first = Q(first_organisation_id__in=keys)
+        is_last = Q(last_organisation_id__in=keys)
+        return (
+            rows.filter(is_first | is_last)
+            .alias(is_held_here=is_last)
+            .annotate(
+                told_start_on=Case(When(is_first, then="start_on")),
+                told_end_on=Case(When(is_last, then="end_on")),
+            )
+        )
+
+    def get_current_filter(self) -> Q:
+        return ends_after_q(today()) & Q(is_held_here=True)
+
+    def prepare(self, rows: QuerySet[GroupRole], reading: Reading) -> QuerySet[GroupRole]:
+        rows = rows.select_related("group", "person", "organisation")
+        if not reading.is_person:
+            keys = reading.keys_with_sites
+            here = Case(
+                When(last_organisation_id__in=keys, then="last_organisation_id"),
+                default="first_organisation_id",
+            )
+            sites = type(reading.record).objects.filter(parent=reading.record, pk=OuterRef("here"))
+            rows = rows.alias(here=here).annotate(site_name=Subquery(sites.values("display_name")[:1]))
+        return rows.order_by("group__name", "person__search_text", "start_on")
+
+    def describe(self, row: GroupRole, reading: Reading) -> Sentence:
+        from association.groups.backoffice.role_actions import EndRoleView
+
+        return Sentence(
+            _describe_role(row, reading),
+            details=[describe_period(row.start_on, row.last_day)],
+            status=status_tag("À venir", Tone.INFO) if row.start_on > today() else "",
+            actions=offer_transitions("grouprole", row, [EndRoleView], reading),
+        )
+
+    def summarise(self, rows: Sequence[GroupRole], reading: Reading) -> list[str]:
+        """Name each group once: first those that are led, then those where most people sit."""
+        by_group: dict[WorkingGroup, list[GroupRole]] = {}
+        for row in rows:
+            if row.is_active():
+                by_group.setdefault(row.group, []).append(row)
+        ordered = sorted(by_group.values(), key=lambda roles: (not _has_lead(roles), -_count_people(roles)))
+        return [_summarise_group(roles, reading) for roles in ordered]
+
+    def get_actions(self, reading: Reading) -> list[Action]:
+        if not reading.is_person or reading.record.departed_on:
+            return []
+        if not reading.user.has_perm("groups.add_grouprole"):
+            return []
+        return [Action("Ajouter à un groupe", reverse("grouprole:add", query={"person": reading.record.pk}))]
+
+
+def _describe_role(row: Any, reading: Reading) -> str:
+    role = row.get_role_display()
+    group = link_to_record(row.group)
+    if reading.is_person:
+        text = format_html("{} du groupe « {} »", link_to_record(row, role), group)
+        place = link_to_record(row.organisation) if row.organisation else ""
+    else:
+        person = link_to_record(row.person)
+        text = format_html("{}, {} du groupe « {} »", person, link_to_record(row, role.lower()), group)
+        place = row.site_name
+    return format_html("{} ({})", text, place) if place else text
+
+
+def _has_lead(roles: Sequence[GroupRole]) -> bool:
+    return any(row.role == Role.LEAD for row in roles)
+
+
+def _count_people(roles: Sequence[GroupRole]) -> int:
+    return len({row.person_id for row in roles})
+
+
+def _summarise_group(roles: Sequence[GroupRole], reading: Reading) -> str:
+    remarks = []
+    if not reading.is_person and _count_people(roles) > 1:
+        remarks.append(f"{_count_people(roles)} personnes")
+    if _has_lead(roles):
+        remarks.append("animation")
+    elif all(row.role == Role.GUEST for row in roles):
+        remarks.append("sur invitation")
+    group = link_to_record(roles[0].group)
+    return format_html("{} ({})", group, ", ".join(remarks)) if remarks else group
+
+
+@register
+class GroupMeetingsAttended(Involvement[Invitee]):
+    """The presences at the meetings of groups. Each row keeps the organisation of that day."""
+
+    code = "group_meeting"
+    label = "Réunions de groupes"
+    model = Invitee
+    permissions = MEETING_DETAILS_PERMISSIONS
+    topic = Topic.MEETINGS
+    person = ("person",)
+    organisation = ("organisation",)
+    start = "meeting__starts_at"
+    position = 40
+    related = ("meeting__group", "person", "organisation")
+
+    def get_rows(self) -> QuerySet[Invitee]:
+        return Invitee.objects.filter(
+            presence__in=Invitee.Presence.present(), meeting__state=GroupMeeting.State.HELD
+        )
+
+    def describe(self, row: Invitee, reading: Reading) -> Sentence:
+        text = link_to_record(row.meeting, f"Réunion du groupe « {row.meeting.group} »")
+        if not reading.is_person:
+            text = format_html("{} : {}", text, link_to_record(row.person))
+        if row.organisation and row.organisation != reading.record:
+            text = format_html("{} ({})", text, link_to_record(row.organisation))
+        status = status_tag(row.get_presence_display(), Tone.SUCCESS)
+        return Sentence(text, details=[row.meeting.title], status=status)
+
+
+@register
+class ActionsOwed(Involvement[ActionItem]):
+    code = "group_action"
+    label = "Actions dans les groupes"
+    model = ActionItem
+    permissions = MEETING_DETAILS_PERMISSIONS
+    person = ("owner",)
+    start = "created_at"
+    line = Line.OPEN
+    position = 56
+    related = ("group",)
+
+    def get_current_filter(self) -> Q:
+        return Q(done_on=None, dropped_on=None)
+
+    def describe(self, row: ActionItem, reading: Reading) -> Sentence:
+        text = format_html("Action pour le groupe « {} » : {}", link_to_record(row.group), row.text)
+        when = capfirst(row.status_display)
+        if not row.is_open:
+            return Sentence(text, status=status_tag(when, Tone.SUCCESS if row.done_on else Tone.NEUTRAL))
+        status = status_tag("En retard", Tone.DANGER) if row.is_overdue else status_tag("À faire", Tone.INFO)
+        return Sentence(text, details=[when], status=status)
+
+    def summarise(self, rows: Sequence[ActionItem], reading: Reading) -> list[str]:
+        items = []
+        for row in rows:
+            prefix = "En retard" if row.is_overdue else "À faire"
+            text = Truncator(row.text).chars(MAX_SUMMARY_LENGTH)
+            items.append(link_to_record(row.group, f"{prefix} : {text}"))
+        return items

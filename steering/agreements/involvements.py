@@ -1,0 +1,51 @@
+"""The agreements signed with an organisation, and those that name a person."""
+
+from collections.abc import Sequence
+
+from django.db.models import Q
+from django.utils.html import format_html
+
+from association.involvements.registry import Involvement, Line, Reading, Sentence, register
+from association.involvements.sentences import describe_period
+from cms.backoffice.display import link_to_record, status_tag
+from cms.core.dated import today
+from steering.agreements.models import Agreement
+from steering.agreements.status_tones import get_agreement_tone
+
+
+@register
+class Agreements(Involvement[Agreement]):
+    code = "agreement"
+    label = "Conventions"
+    model = Agreement
+    permissions = ("steering.view_agreement",)
+    person = ("person",)
+    organisation = ("organisation",)
+    start = "start_on"
+    line = Line.OPEN
+    position = 58
+    related = ("organisation", "person", "renewal")
+
+    def get_current_filter(self) -> Q:
+        """Match the agreements that are not over, and those that lapsed with no decision about renewal."""
+        is_undecided = Q(not_renewed=False, renewal=None)
+        return Q(last_on=None) | Q(last_on__gte=today()) | is_undecided
+
+    def describe(self, row: Agreement, reading: Reading) -> Sentence:
+        is_appointment = row.kind == Agreement.Kind.APPOINTMENT
+        is_contact = reading.is_person and not is_appointment
+        prefix = "Contact d’une convention" if is_contact else row.get_kind_display()
+        text = format_html("{} : {}", prefix, link_to_record(row))
+        if row.organisation and row.organisation != reading.record:
+            text = format_html("{} ({})", text, link_to_record(row.organisation))
+        details = [describe_period(row.start_on, row.ends_on)]
+        if row.person and not reading.is_person:
+            capacity = "Personne nommée" if is_appointment else "Contact"
+            details.append(format_html("{} : {}", capacity, link_to_record(row.person)))
+        return Sentence(text, details=details, status=status_tag(row.status_display, get_agreement_tone(row)))
+
+    def summarise(self, rows: Sequence[Agreement], reading: Reading) -> list[str]:
+        due = [row for row in rows if row.renewal_alert_level and not row.is_settled]
+        return [
+            format_html("Convention {} : {}", row.status_display.lower(), link_to_record(row)) for row in due
+        ]
