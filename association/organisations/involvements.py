@@ -139,7 +139,8 @@ class Switchboard(Involvement[Organisation]):
         items = []
         if organisation.phone or organisation.email:
             items.append(self.describe(organisation, reading).text)
-        if parent := organisation.parent:
+        parent = organisation.parent
+        if parent and parent.phone:
             name = format_html("Entité juridique : {}", link_to_record(parent))
             items.append(join_parts(name, phone_link(parent.phone)))
         return items

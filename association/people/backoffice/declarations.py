@@ -13,7 +13,6 @@ from django.db.models import Exists, OuterRef, QuerySet
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import path, reverse
 from django.utils import timezone
-from django.utils.html import format_html
 from django.views.generic import FormView, TemplateView, View
 from django.views.generic.detail import SingleObjectMixin
 
@@ -63,17 +62,6 @@ STATUS_TONES = {
     STATUS_LABELS["expired"]: Tone.DANGER,
     STATUS_LABELS["missing"]: Tone.NEUTRAL,
 }
-
-
-def render_declaration_link(declaration: InterestDeclaration, user: User) -> str:
-    """Return an HTML link to read a declaration, or "" if the user lacks the permission."""
-    if not user.has_perm("people.read_interestdeclaration"):
-        return ""
-    return format_html(
-        '<a href="{}">Consulter<span class="w-sr-only"> la déclaration du {}</span></a>',
-        reverse("declaration_read", args=[declaration.pk]),
-        f"{declaration.declared_on:%d/%m/%Y}",
-    )
 
 
 class DeclarationViewMixin(PermissionCheckedMixin, TopLevelPageMixin):

@@ -2,7 +2,6 @@
 
 from django.db.models import BooleanField, ExpressionWrapper, OuterRef, Q, Subquery
 from django.shortcuts import redirect
-from django.utils.functional import cached_property
 from wagtail.admin import messages
 from wagtail.admin.panels import (
     FieldPanel,
@@ -16,48 +15,31 @@ from wagtail.admin.ui.tables import BooleanColumn, Column
 from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsPanel
 from association.custom_fields.lists import CustomColumnsMixin, TagView
 from association.people.backoffice import actions, contact_actions
-from association.people.backoffice.declarations import EnterSignedDeclarationView, render_declaration_link
+from association.people.backoffice.declarations import EnterSignedDeclarationView
 from association.people.backoffice.departure_actions import RecordDepartureView, UndoDepartureView
 from association.people.backoffice.detaching import DetachAccountView
 from association.people.backoffice.filters import PersonFilterSet
-from association.people.backoffice.sections import get_person_sections
-from association.people.experts import get_expert_profiles
+from association.people.backoffice.person_page import PersonInspectView, format_specialties
 from association.people.models import InterestDeclaration, Person, PersonEmail
 from association.people.person_labels import format_person_with_work, format_professions
-from association.people.services.consents import get_consent_statuses
 from association.people.services.duplicates import find_similar_person_ids
 from association.people.services.emails import (
     check_not_sign_in_address,
     notify_former_address,
     notify_new_addresses,
 )
-from cms.backoffice.display import Tone, link_to_record, mailto, status_tag
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import get_as_of_date
-from cms.backoffice.mail.sections import build_messages_section
 from cms.backoffice.search import EMAIL_SEARCH_FIELD, Number
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
 from cms.backoffice.views.history import RecordHistoryView
-from cms.backoffice.views.inspection import (
-    SUMMARY_TAB,
-    FieldsSection,
-    Notice,
-    RecordInspectView,
-    TableSection,
-)
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import get_last_day, today
 from cms.core.errors import BusinessRuleError
-from cms.core.french import format_start_date, french_date
-from cms.mail.models import Message
 
 NOTES_HELP_TEXT = (
     "Visibles par l’équipe, et par la personne dans « Mes données ». N’indiquez aucune donnée de santé."
-)
-DOUBTFUL_ACCOUNT_MESSAGE = (
-    "Son compte a été créé avec une adresse donnée par un tiers. Si ce n’est pas la sienne, utilisez "
-    "« Détacher ce compte » : d’ici là, ce compte peut agir en son nom et ses liens restent valables."
 )
 
 PERSON_ACTION_VIEWS = (
@@ -117,192 +99,10 @@ class PersonForm(CustomFieldsModelForm):
         return super().clean()
 
 
-def format_specialties(person: Person) -> str:
-    names = [str(specialty) for specialty in person.specialties.all()]
-    return ", ".join([*names, "soins palliatifs"] if person.palliative_care else names)
-
-
-def describe_published_skills(person: Person) -> str:
-    """Return whether the site shows a person's specialties, and where the person decides it."""
-    answer = "Oui" if get_expert_profiles().filter(person=person).exists() else "Non"
-    return f"{answer}. La personne en décide dans Mon espace › Ma fiche publique, case « mes spécialités »."
-
-
-def format_main_affiliation(person: Person) -> str:
-    """Return the function and organisation annotated on the person, on one line."""
-    return ", ".join(part for part in (person.main_function, person.main_organisation) if part)
-
-
 class PersonHistoryView(RecordHistoryView):
     """A person's history, which requires the change permission: the add permission is not enough."""
 
     any_permission_required = ["change"]
-
-
-class PersonInspectView(RecordInspectView):
-    history_permissions = PersonHistoryView.any_permission_required
-
-    def get_summary(self):
-        professions = format_professions(self.object)
-        post = format_main_affiliation(self.object)
-        return post if post.startswith(professions) else " · ".join(filter(None, (professions, post)))
-
-    def get_notices(self):
-        if self.object.is_erased:
-            return [
-                Notice(
-                    "Fiche effacée : seules les données à conserver obligatoirement subsistent.", tone="info"
-                )
-            ]
-        if self.object.has_departed():
-            departure = f"{self.object.get_departure_reason_display()} : {self.object.departure_message}"
-            return [Notice(f"{departure} Plus aucun e-mail ne lui est envoyé.", tone="info")]
-        notices = []
-        if self.object.needs_staff_confirmation:
-            notices.append(
-                Notice(
-                    f"{self.object.get_to_confirm_display()} à confirmer : information déclarée par la "
-                    "personne ou par un collègue, non vérifiée.",
-                    tone="info",
-                )
-            )
-        if self.has_doubtful_account():
-            notices.append(Notice(DOUBTFUL_ACCOUNT_MESSAGE))
-        if not self.object.emails.all():
-            notices.append(Notice("Sans adresse e-mail : le réseau ne peut pas lui écrire.", tone="info"))
-        if not any(affiliation.is_active() for affiliation in self.affiliations):
-            notices.append(Notice("Aucun poste en cours.", tone="info"))
-        return notices
-
-    def has_doubtful_account(self):
-        """Return a true value if the person has an account and verified only third-party addresses.
-
-        This is suspicious only when the network also knows an address from another source.
-        """
-        emails = [
-            email
-            for email in self.object.emails.all()
-            if not (email.is_unverified_third_party or email.awaits_verification)
-        ]
-        third_party = [email for email in emails if email.source in PersonEmail.THIRD_PARTY_SOURCES]
-        others = [email for email in emails if email not in third_party]
-        return (
-            self.object.user_id and third_party and others and not any(email.verified_at for email in others)
-        )
-
-    @cached_property
-    def affiliations(self):
-        return list(self.object.affiliations.select_related("organisation").order_by("-main", "-start_on"))
-
-    def get_sections(self):
-        person = self.object
-        reads_declarations = self.request.user.has_perm("people.view_interestdeclaration")
-        declaration_sections = [self.declarations_section()] if reads_declarations else []
-        return [
-            self.build_fields_section(
-                "Identité",
-                [
-                    ("Nom", "formal_name"),
-                    ("Genre", "gender"),
-                    "rpps",
-                    ("Professions", format_professions),
-                    ("Spécialités", format_specialties),
-                    ("Compétences publiées sur le site", describe_published_skills),
-                    "phone",
-                    ("Référence interne", "reference"),
-                ],
-            ),
-            FieldsSection("Champs personnalisés", list(person.describe_custom_values().items())),
-            self.emails_section(),
-            self.affiliations_section(),
-            *declaration_sections,
-            self.consents_section(),
-            *get_person_sections(person, self.request.user),
-            self.account_section(),
-            self.messages_section(),
-            self.build_fields_section(
-                "Suivi", ["notes", "source", "profile_confirmed_on", "created_at", "updated_at"]
-            ),
-        ]
-
-    def emails_section(self) -> TableSection:
-        rows = [
-            [
-                mailto(email.address),
-                "Oui" if email == self.object.preferred_contact else "",
-                french_date(email.verified_at) or "Non",
-            ]
-            for email in self.object.emails.all()
-        ]
-        return TableSection(
-            "Adresses e-mail", ["Adresse", "Préférée", "Vérifiée"], rows, "Aucune.", tab=SUMMARY_TAB
-        )
-
-    def affiliations_section(self) -> TableSection:
-        rows = [
-            [
-                link_to_record(affiliation.organisation),
-                ", ".join(part for part in (affiliation.function, affiliation.service) if part),
-                format_start_date(affiliation.start_on),
-                french_date(affiliation.last_day),
-                french_date(affiliation.confirmed_on),
-            ]
-            for affiliation in self.affiliations
-        ]
-        headings = ["Organisation", "Fonction", "Depuis", "Jusqu’au", "Confirmée le"]
-        return TableSection("Postes", headings, rows, "Aucun.", tab=SUMMARY_TAB)
-
-    def declarations_section(self) -> TableSection:
-        rows = [
-            [
-                french_date(declaration.declared_on),
-                french_date(declaration.last_day),
-                status_tag("En cours", Tone.SUCCESS)
-                if declaration.valid_until > today()
-                else status_tag("Expirée", Tone.NEUTRAL),
-                render_declaration_link(declaration, self.request.user),
-            ]
-            for declaration in self.object.declarations.all()
-        ]
-        return TableSection(
-            "Déclarations d’intérêts", ["Du", "Valable jusqu’au", "Statut", "Contenu"], rows, "Jamais faite."
-        )
-
-    def consents_section(self) -> TableSection:
-        rows = [
-            [
-                status.label,
-                "Oui" if status.given else "Non",
-                french_date(status.answer.at),
-                status.answer.get_source_display(),
-            ]
-            for status in get_consent_statuses(self.object)
-            if status.answer
-        ]
-        return TableSection(
-            "Consentements",
-            ["Finalité", "Réponse", "Date", "Recueillie par"],
-            rows,
-            "Aucune réponse.",
-            tab="Données personnelles",
-        )
-
-    def account_section(self) -> FieldsSection:
-        user = self.object.user
-        if user is None:
-            return FieldsSection("Compte", [("Compte", "Pas de compte relié")])
-        last_login = french_date(user.last_login) or "jamais"
-        return FieldsSection(
-            "Compte", [("Adresse de connexion", user.email), ("Dernière visite", last_login)]
-        )
-
-    def messages_section(self) -> TableSection:
-        user = self.request.user
-        can_view_messages = user.has_perm("outbox.view_message")
-        # Matching by address needs the permission: whoever edits people could otherwise add any address to a
-        # record to see what was sent to it.
-        addresses = [email.address for email in self.object.emails.all()] if can_view_messages else []
-        return build_messages_section(Message.objects.sent_to(self.object, addresses), user, tab="E-mails")
 
 
 class PersonCreateView(RecordCreateView):

@@ -50,12 +50,13 @@ ALL_TABS_PARAMETER = "onglets"
 
 @dataclass
 class FieldsSection:
-    """Section that shows (label, value) rows. It is hidden if it has no rows."""
+    """Section that shows (label, value) rows, then (label, URL) buttons. It is hidden if it has no rows."""
 
     heading: str
     rows: list[tuple[str, object]] = field(default_factory=list)
     _: KW_ONLY
     tab: str = ""
+    actions: Sequence[tuple[str, str]] = ()
     template_name = "cms/backoffice/sections/fields.html"
 
 
@@ -215,12 +216,16 @@ class PrimaryButton(HeaderButton):
     """A header button that becomes the primary action of the detail page."""
 
 
+class DestructiveButton(Button):
+    """A button of the menu that is shown last, in red."""
+
+
 def _convert_button(button: BaseButton) -> ActionButton:
     return {
         "url": cast(str, button.url),
         "label": button.label,
         "icon": button.icon_name or "",
-        "is_destructive": button.icon_name == "bin",
+        "is_destructive": button.icon_name == "bin" or isinstance(button, DestructiveButton),
         "is_primary": isinstance(button, PrimaryButton),
     }
 

@@ -31,7 +31,7 @@ def test_contacts_are_called_before_the_switchboard(reader):
 
 
 def test_site_and_legal_entity_lead_to_each_other(reader):
-    hospital = OrganisationFactory(display_name="CHU")
+    hospital = OrganisationFactory(display_name="CHU", phone="05 61 00 00 00")
     OrganisationFactory(kind="site", parent=hospital, display_name="Ancien", closed_on=today())
     site = OrganisationFactory(kind="site", parent=hospital, display_name="Nord")
     (parent,) = Story(site, reader).get_lines()[Line.CALL]

@@ -1,7 +1,7 @@
 """Tests that the skills register lists only people who published their specialty."""
 
 from association.people.backoffice.filters import PersonFilterSet
-from association.people.backoffice.people import describe_published_skills
+from association.people.backoffice.person_page import describe_published_skills
 from association.people.models import Specialty
 from association.people.services.public_profiles import set_public_profile
 from tests import factories

@@ -9,7 +9,6 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.html import format_html
-from wagtail.admin.widgets.button import Button
 
 from association.people.accounts.backoffice.pages import get_staff_accounts
 from association.people.accounts.middleware import ReauthenticationRequiredMixin
@@ -17,7 +16,6 @@ from association.people.models import Invitation, Person, RoleAssignment, User
 from association.people.rules import staff_ranks
 from association.people.services import account_recovery, email_verification, invitations, staff
 from association.people.services.role_notices import end_role_and_notify, grant_role_and_notify
-from cms.backoffice import detail_buttons
 from cms.backoffice.fields import LastDayField
 from cms.backoffice.roles import ROLE_DESCRIPTIONS, get_available_roles
 from cms.backoffice.transitions import ActionView
@@ -227,12 +225,11 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
         )
 
 
-@detail_buttons.register
-def get_account_buttons(record: Model, user: User) -> list[Button]:
-    """Return the account buttons for a person's detail page, for a lost factor or a stolen account."""
-    if not isinstance(record, Person) or record.has_departed():
+def get_account_links(person: Person, user: User) -> list[tuple[str, str]]:
+    """Return the (label, URL) of the actions on a person's account, for a lost factor or a stolen account."""
+    if person.has_departed():
         return []
-    account = record.user
+    account = person.user
     if account is None or account == user or not user.has_perm("people.manage_roleassignment"):
         return []
     if account.is_superuser and not user.is_superuser:
@@ -241,10 +238,7 @@ def get_account_buttons(record: Model, user: User) -> list[Button]:
         ("staff_remove_factors", ResetAccessView),
         ("staff_close", CloseAccountView) if account.is_active else ("staff_reopen", ReopenAccountView),
     ]
-    return [
-        Button(view.label, url=reverse(name, args=[account.pk]), icon_name=view.icon, priority=60)
-        for name, view in actions
-    ]
+    return [(view.label, reverse(name, args=[account.pk])) for name, view in actions]
 
 
 class EndRoleView(ReauthenticationRequiredMixin, StaffActionView):
