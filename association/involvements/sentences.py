@@ -8,14 +8,23 @@ from typing import TYPE_CHECKING
 
 from django.db.models import Model
 from django.urls import reverse
+from django.utils.html import format_html, format_html_join
 from django.utils.text import capfirst
 
 from association.involvements.registry import Action, Reading
+from cms.backoffice.display import link_to_record
 from cms.core.dated import today
 from cms.core.french import format_since, french_date
 
 if TYPE_CHECKING:
     from cms.backoffice.transitions import TransitionView
+
+
+def add_parties(text: str, reading: Reading, *parties: Model | None) -> str:
+    """Follow a text with a link to each person or organisation, except the record on which it is read."""
+    others = [party for party in parties if party is not None and party != reading.record]
+    links = format_html_join(", ", "{}", ([link_to_record(party)] for party in others))
+    return format_html("{} – {}", text, links) if others else text
 
 
 def describe_period(start_on: date, last_day: date | None) -> str:

@@ -73,6 +73,7 @@ class Story:
             for involvement in get_involvements()
             if involvement.get_paths(self.reading) and involvement.is_readable(self.reading)
         }
+        self._dates: dict[str, list[dict[str, Any]]] = {}
         self._loaded: dict[str, dict[Any, Model]] = defaultdict(dict)
 
     def count_by_topic(self) -> dict[Topic, int]:
@@ -128,12 +129,14 @@ class Story:
         """Return the current rows of an involvement, in the order of its `prepare()`."""
         if involvement.get_current_filter() is None:
             return []
-        keys = {dates["pk"] for dates in self._dates[involvement.code] if dates["is_current_row"]}
+        keys = {dates["pk"] for dates in self._get_dates(involvement) if dates["is_current_row"]}
         return list(self._fetch(involvement, keys).values())
 
-    @cached_property
-    def _dates(self) -> dict[str, list[dict[str, Any]]]:
-        return {code: self._read_dates(involvement) for code, involvement in self.involvements.items()}
+    def _get_dates(self, involvement: Involvement) -> list[dict[str, Any]]:
+        """Read an involvement once, and only when needed: some are neither in a line nor in the thread."""
+        if involvement.code not in self._dates:
+            self._dates[involvement.code] = self._read_dates(involvement)
+        return self._dates[involvement.code]
 
     def _read_dates(self, involvement: Involvement) -> list[dict[str, Any]]:
         """Return the key and the dates of each row that the user may read, and whether it is current."""
@@ -153,9 +156,9 @@ class Story:
         last_day = today()
         events = {
             event
-            for code, involvement in self.involvements.items()
+            for involvement in self.involvements.values()
             if involvement.start
-            for event in _iter_events(involvement, self._dates[code])
+            for event in _iter_events(involvement, self._get_dates(involvement))
             if event.day < last_day or (event.is_start and event.day == last_day)
         }
         return sorted(events, reverse=True)
