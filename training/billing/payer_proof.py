@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from association.finance.document_kinds import INVOICE
 from association.finance.models import Invoice, InvoiceLine
+from association.organisations.models import Organisation
 from cms.documents.archives import build_zip, read_stored_file, sanitize_file_name
 from cms.documents.kinds import IssuedKind
 from cms.documents.services import get_current_version, issue_if_changed, store_document
@@ -31,7 +32,6 @@ from training.registration.rules.lifecycle import State
 if TYPE_CHECKING:
     from django_stubs_ext import WithAnnotations
 
-    from association.organisations.models import Organisation
     from training.registration.models import SignUpRequest
 
     class SeatCount(TypedDict):
@@ -92,6 +92,13 @@ class PayerProof:
             BillingDocument.objects.filter(organisation__in=employers),
             Invoice.objects.filter(organisation__in=employers),
             organisations,
+        )
+
+    @classmethod
+    def for_organisation_and_sites(cls, organisation: Organisation) -> PayerProof:
+        """Return what the representatives of an organisation get."""
+        return cls.for_organisations(
+            Organisation.objects.filter(Q(pk=organisation.pk) | Q(parent=organisation))
         )
 
     @classmethod

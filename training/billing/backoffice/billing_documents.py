@@ -11,7 +11,7 @@ from wagtail.admin.ui.tables import Column
 from association.finance.backoffice.invoices import LEDGER_NUMBER, origin_finders
 from association.finance.backoffice.refunds import seat_cancellers
 from association.finance.rules import Source
-from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, Tone, link, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link, link_to_record
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
@@ -30,6 +30,7 @@ from training.billing.document_kinds import get_billing_pdf
 from training.billing.models import BillingDocument
 from training.billing.services import issuing, sending
 from training.billing.services.refunds import cancel_refunded_seats
+from training.billing.tones import get_status_tone
 from training.catalogue.models import CourseSession
 
 # Actions on one billing document: record its acceptance, attach the signed copy, resend it.
@@ -162,12 +163,6 @@ class BillingDocumentFilterSet(WagtailFilterSet):
         label="Nature", choices=BillingDocument._meta.get_field("kind").choices, widget=CHECKBOXES
     )
     issued_on = django_filters.DateFromToRangeFilter(label="Date")
-
-
-def get_status_tone(document: BillingDocument) -> Tone:
-    if document.closing_reason:
-        return Tone.NEUTRAL
-    return Tone.SUCCESS if document.agreed_on else Tone.WARNING
 
 
 class BillingDocumentViewSet(RecordViewSet):

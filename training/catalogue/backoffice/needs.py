@@ -8,7 +8,7 @@ from wagtail.admin.ui.tables import Column, NumberColumn
 
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.people.backoffice.choosers import person_chooser
-from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import RecordInspectView
@@ -17,6 +17,7 @@ from cms.site.pages.models import Theme
 from training.catalogue import services
 from training.catalogue.backoffice.course_chooser import course_chooser
 from training.catalogue.models import Course, TrainingNeed
+from training.catalogue.tones import get_need_tone
 
 State = TrainingNeed.State
 
@@ -114,7 +115,7 @@ class NeedViewSet(RecordViewSet):
             "state",
             label="Statut",
             accessor="get_state_display",
-            tone=tone_by("state", warning=[State.NEW], info=[State.PLANNED], success=[State.MET]),
+            tone=get_need_tone,
         ),
     ]
     export = [

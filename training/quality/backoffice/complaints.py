@@ -9,7 +9,7 @@ from wagtail.admin.ui.tables import Column
 
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.people.backoffice.choosers import person_chooser
-from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone, link_to_record, status_tag
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, status_tag
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
@@ -20,12 +20,7 @@ from training.catalogue.models import CourseSession
 from training.quality import services
 from training.quality.backoffice.improvements import get_improvement_tone
 from training.quality.models import Complaint
-
-
-def get_complaint_tone(complaint: Complaint) -> Tone:
-    if complaint.answered_on:
-        return Tone.SUCCESS
-    return Tone.DANGER if complaint.is_late else Tone.WARNING
+from training.quality.tones import get_complaint_tone
 
 
 class AnswerComplaintForm(forms.Form):

@@ -11,7 +11,7 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.people.models import Affiliation
-from cms.backoffice.display import StatusColumn, link, tone_by
+from cms.backoffice.display import StatusColumn, link
 from cms.backoffice.views.listing import RecordIndexView
 from training.billing.backoffice.detail_sections import get_billing_statuses
 from training.billing.services.payers import Payer, get_session_payers
@@ -23,14 +23,7 @@ from training.registration.querysets import RegistrationQuerySet
 from training.registration.rules.lifecycle import State
 from training.registration.services.certificates import get_session_certificates
 from training.registration.services.waiting_list import get_waiting_registrations
-
-get_state_tone = tone_by(
-    "state",
-    success=[State.CONFIRMED, State.ATTENDED],
-    info=[State.WAITING, State.OFFERED],
-    warning=[State.PENDING],
-    danger=[State.REFUSED],
-)
+from training.registration.tones import get_state_tone
 
 
 def get_price_warnings(session: CourseSession) -> dict[int, str]:

@@ -26,7 +26,7 @@ from training.registration.backoffice.actions import (
 )
 from training.registration.backoffice.attendance_grid import AttendanceGridView
 from training.registration.backoffice.detail_parts import link_to
-from training.registration.backoffice.listing import RegistrationIndexView, get_state_tone
+from training.registration.backoffice.listing import RegistrationIndexView
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
 from training.registration.backoffice.orders import ORDER_ACTION_VIEWS
 from training.registration.backoffice.seat_assignment import WalkInView
@@ -39,6 +39,7 @@ from training.registration.backoffice.writing import WriteToParticipantsView, Wr
 from training.registration.models import Option, Registration
 from training.registration.rules.lifecycle import State
 from training.registration.services.certificates import get_valid_certificate, is_outdated
+from training.registration.tones import get_state_tone
 
 #: Displayed in place of the reply to an accessibility request once its text has been purged.
 PURGED_TEXT_PLACEHOLDER = "Texte effacé un mois après la session"

@@ -1,0 +1,131 @@
+"""Trainers and their talks, training providers, and the needs that members express."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+from django.utils.html import format_html
+
+from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
+from association.involvements.sentences import add_parties
+from cms.backoffice.display import link_to_record, status_tag
+from cms.core.french import french_date
+from training.catalogue.event_access import MANAGE_EVENTS, filter_allowed
+from training.catalogue.models import (
+    CourseSession,
+    CourseTrainer,
+    SessionSlot,
+    Trainer,
+    TrainingNeed,
+    TrainingProvider,
+)
+from training.catalogue.tones import get_need_tone
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+
+@register
+class Talks(Involvement[CourseSession]):
+    code = "talk"
+    label = "Interventions"
+    model = CourseSession
+    permissions = ("catalogue.view_coursesession", MANAGE_EVENTS)
+    topic = Topic.TRAINING
+    person = ("slots__trainers__person", "course__team__trainer__person")
+    start = "starts_at"
+    line = Line.OPEN
+    position = 59
+    related = ("course",)
+
+    def get_rows(self) -> QuerySet[CourseSession]:
+        return CourseSession.objects.not_cancelled()
+
+    def filter_readable(self, rows: QuerySet[CourseSession], user: User) -> QuerySet[CourseSession]:
+        return filter_allowed(rows, user, "view")
+
+    def filter_by_record(self, rows: QuerySet[CourseSession], reading: Reading) -> QuerySet[CourseSession]:
+        """A half-day is given by the trainers that it names or, if it names none, by the course's team."""
+        courses = CourseTrainer.objects.teaching().filter(trainer__person=reading.record).values("course")
+        by_default = Q(trainers=None, session__course__in=courses)
+        slots = SessionSlot.objects.filter(Q(trainers__person=reading.record) | by_default)
+        return rows.filter(pk__in=slots.values("session"))
+
+    def get_current_filter(self) -> Q:
+        return Q(ends_at__gt=timezone.now())
+
+    def describe(self, row: CourseSession, reading: Reading) -> Sentence:
+        text = format_html("Intervention dans « {} »", link_to_record(row, str(row.course)))
+        return Sentence(text, [] if row.has_ended() else [row.when.capitalize()])
+
+    def summarise(self, rows: Sequence[CourseSession], reading: Reading) -> list[str]:
+        return [format_html("Intervention : {}", link_to_record(row)) for row in rows]
+
+
+@register
+class Trainers(Involvement[Trainer]):
+    code = "trainer"
+    label = "Équipes pédagogiques"
+    model = Trainer
+    permissions = ("catalogue.view_trainer",)
+    topic = Topic.TRAINING
+    person = ("person",)
+    position = 70
+    prefetched = ("courses__course",)
+
+    def get_current_filter(self) -> Q:
+        return Q(in_use=True)
+
+    def describe(self, row: Trainer, reading: Reading) -> Sentence:
+        roles = [
+            format_html("{} : {}", member.get_role_display(), link_to_record(member.course))
+            for member in row.courses.all()
+        ]
+        return Sentence(
+            format_html("{} : {}", link_to_record(row, "Fiche d’intervenant"), row.qualifications), roles
+        )
+
+
+@register
+class Providers(Involvement[TrainingProvider]):
+    code = "training_provider"
+    label = "Organismes de formation"
+    model = TrainingProvider
+    permissions = ("catalogue.view_trainingprovider",)
+    topic = Topic.TRAINING
+    organisation = ("organisation",)
+    position = 70
+    related = ("organisation",)
+
+    def get_current_filter(self) -> Q:
+        return Q(organisation__isnull=False)
+
+    def describe(self, row: TrainingProvider, reading: Reading) -> Sentence:
+        text = add_parties(link_to_record(row, "Organisme de formation"), reading, row.organisation)
+        details = [f"Qualiopi jusqu’au {french_date(row.qualiopi_until)}"] if row.qualiopi_until else []
+        return Sentence(text, details)
+
+
+@register
+class Needs(Involvement[TrainingNeed]):
+    code = "training_need"
+    label = "Besoins de formation"
+    model = TrainingNeed
+    permissions = ("catalogue.view_trainingneed",)
+    topic = Topic.TRAINING
+    person = ("person",)
+    organisation = ("organisation",)
+    start = "received_on"
+    position = 65
+    related = ("person", "organisation")
+
+    def get_current_filter(self) -> Q:
+        return Q(state__in=(TrainingNeed.State.NEW, TrainingNeed.State.PLANNED))
+
+    def describe(self, row: TrainingNeed, reading: Reading) -> Sentence:
+        text = format_html("Besoin de formation : {}", link_to_record(row))
+        status = status_tag(row.get_state_display(), get_need_tone(row))
+        return Sentence(add_parties(text, reading, row.person, row.organisation), status=status)

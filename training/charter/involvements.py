@@ -1,0 +1,67 @@
+"""The funders of courses, and the interests that trainers declare for a programme."""
+
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.utils.html import format_html
+
+from association.involvements.registry import Involvement, Reading, Sentence, Topic, register
+from association.organisations.models import Organisation
+from cms.backoffice.display import link_to_record
+from training.charter.models import Funder, ProgrammeInterest
+
+
+@register
+class DeclaredInterests(Involvement[ProgrammeInterest]):
+    """The sentence tells that the person answered. The interests themselves stay in the funding file."""
+
+    code = "programme_interest"
+    label = "Liens d’intérêts déclarés pour une formation"
+    model = ProgrammeInterest
+    permissions = ("charter.view_fundingcharter",)
+    topic = Topic.TRAINING
+    person = ("person",)
+    start = "answered_at"
+    related = ("charter__course",)
+
+    def get_rows(self) -> QuerySet[ProgrammeInterest]:
+        """Each version of a funding file copies the answers of the one before. Keep the last copy."""
+        copies = ProgrammeInterest.objects.filter(
+            person=OuterRef("person"), answered_at=OuterRef("answered_at"), pk__gt=OuterRef("pk")
+        )
+        copies = copies.filter(charter__course=OuterRef("charter__course"))
+        return ProgrammeInterest.objects.filter(~Exists(copies), answered_at__isnull=False)
+
+    def describe(self, row: ProgrammeInterest, reading: Reading) -> Sentence:
+        course = link_to_record(row.charter, str(row.charter.course))
+        return Sentence(format_html("Déclaration d’intérêts remise pour « {} »", course))
+
+
+@register
+class Funders(Involvement[Funder]):
+    """A funder has no link to an organisation: it is the legal entity that has its SIREN."""
+
+    code = "funder"
+    label = "Financement de formations"
+    model = Funder
+    permissions = ("charter.view_funder",)
+    topic = Topic.TRAINING
+    organisation = ("organisation",)
+    includes_sites = False
+    position = 75
+
+    def get_rows(self) -> QuerySet[Funder]:
+        entities = Organisation.objects.filter(siret__startswith=OuterRef("siren"), parent=None).order_by(
+            "pk"
+        )
+        return Funder.objects.annotate(organisation=Subquery(entities.values("pk")[:1]))
+
+    def filter_by_record(self, rows: QuerySet[Funder], reading: Reading) -> QuerySet[Funder]:
+        organisation = reading.record
+        if organisation.parent_id or not organisation.siret:
+            return rows.none()
+        return rows.filter(siren=organisation.siret[:9])
+
+    def get_current_filter(self) -> Q:
+        return Q(siren__isnull=False)
+
+    def describe(self, row: Funder, reading: Reading) -> Sentence:
+        return Sentence(link_to_record(row, "Financeur de formations"), [row.get_kind_display()])

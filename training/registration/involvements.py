@@ -1,0 +1,153 @@
+"""The registrations of a person, and the sessions that the people of an organisation attend.
+
+No sentence tells a need, a diet, an answer to a question or the reason for a cancellation.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any
+
+from django.db.models import Case, Exists, F, OuterRef, Prefetch, Q, QuerySet, When, Window
+from django.db.models.functions import RowNumber
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.html import format_html, format_html_join
+
+from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
+from association.involvements.sentences import add_parties
+from cms.backoffice.display import link_to_record, status_tag
+from cms.backoffice.link_permissions import link_if_allowed
+from cms.core.french import format_count
+from training.catalogue.event_access import MANAGE_EVENTS, filter_allowed
+from training.catalogue.models import Course
+from training.registration.models import AttendanceMark, Certificate, Registration
+from training.registration.rules.lifecycle import State
+from training.registration.tones import get_state_tone
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+VIEW_REGISTRATIONS = "registration.view_registration"
+#: Dates and counts name nobody, so they need no permission on training.
+VIEW_COUNTS = "membership.view_membership"
+
+
+class BaseRegistrations(Involvement[Registration]):
+    model = Registration
+    permissions = (VIEW_REGISTRATIONS, MANAGE_EVENTS)
+    topic = Topic.TRAINING
+    related = ("session__course", "person", "organisation")
+
+    def get_rows(self) -> QuerySet[Registration]:
+        return Registration.objects.without_claims()
+
+    def filter_readable(self, rows: QuerySet[Registration], user: User) -> QuerySet[Registration]:
+        return filter_allowed(rows, user, "view")
+
+    def get_current_filter(self) -> Q:
+        is_ahead = Q(session__ends_at=None) | Q(session__ends_at__gt=timezone.now())
+        return is_ahead & Q(state__in=State.upcoming())
+
+    def prepare(self, rows: QuerySet[Registration], reading: Reading) -> QuerySet[Registration]:
+        certificates = Certificate.objects.filter(registration=OuterRef("pk"), revoked_at=None)
+        rows = super().prepare(rows, reading).annotate(has_certificate=Exists(certificates))
+        return rows.order_by("session__starts_at", "person__search_text", "pk")
+
+    def describe(self, row: Any, reading: Reading) -> Sentence:
+        text = format_html(
+            "{} à « {} », {}", link_to_record(row, "Inscription"), row.session.course, row.session.when
+        )
+        details = []
+        if row.has_certificate:
+            url = reverse("registration:certificate", args=[row.pk])
+            details.append(link_if_allowed(url, "Certificat (PDF)"))
+        status = status_tag(row.state_for_staff, get_state_tone(row))
+        return Sentence(add_parties(text, reading, row.person, row.organisation), details, status)
+
+
+@register
+class Registrations(BaseRegistrations):
+    """A seat is dated by its session once that has started, and any other registration by its request."""
+
+    code = "registration"
+    label = "Inscriptions"
+    person = ("person",)
+    start = "happened_at"
+    line = Line.OPEN
+    position = 60
+
+    def get_rows(self) -> QuerySet[Registration]:
+        took_place = When(
+            state__in=State.holding(), session__starts_at__lte=timezone.now(), then="session__starts_at"
+        )
+        return super().get_rows().annotate(happened_at=Case(took_place, default="asked_at"))
+
+    def summarise(self, rows: Sequence[Registration], reading: Reading) -> list[str]:
+        items = []
+        for row in rows:
+            words = "Inscription" if row.state == State.CONFIRMED else row.get_state_display()
+            items.append(format_html("{} : {}", words, link_to_record(row, str(row.session))))
+        return items
+
+
+@register
+class StaffRegistrations(BaseRegistrations):
+    """They are not in the thread of an organisation, which a congress would fill: see `SessionsAttended`."""
+
+    code = "staff_registration"
+    label = "Inscriptions à venir"
+    organisation = ("organisation",)
+
+
+@register
+class SessionsAttended(Involvement[AttendanceMark]):
+    """The rows are the marks in force that say « present ». A record shows the last one of each session."""
+
+    code = "training"
+    label = "Formations et événements suivis"
+    model = AttendanceMark
+    permissions = (VIEW_COUNTS, VIEW_REGISTRATIONS, MANAGE_EVENTS)
+    topic = Topic.TRAINING
+    organisation = ("registration__organisation",)
+    start = "slot__day"
+
+    def get_rows(self) -> QuerySet[AttendanceMark]:
+        corrections = AttendanceMark.objects.filter(
+            registration=OuterRef("registration"), slot=OuterRef("slot"), pk__gt=OuterRef("pk")
+        )
+        return AttendanceMark.objects.filter(~Exists(corrections), present=True)
+
+    def filter_readable(self, rows: QuerySet[AttendanceMark], user: User) -> QuerySet[AttendanceMark]:
+        if user.has_perm(VIEW_COUNTS) or user.has_perm(VIEW_REGISTRATIONS):
+            return rows
+        return rows.filter(slot__session__course__kind=Course.Kind.EVENT)
+
+    def filter_by_record(self, rows: QuerySet[AttendanceMark], reading: Reading) -> QuerySet[AttendanceMark]:
+        rank = Window(RowNumber(), partition_by=F("slot__session"), order_by=("-slot__day", "-pk"))
+        return super().filter_by_record(rows, reading).alias(rank=rank).filter(rank=1)
+
+    def prepare(self, rows: QuerySet[AttendanceMark], reading: Reading) -> QuerySet[AttendanceMark]:
+        attendees = Registration.objects.filter(
+            Exists(self.get_rows().filter(registration=OuterRef("pk"))),
+            organisation__in=reading.keys_with_sites,
+        )
+        attendees = attendees.select_related("person").order_by("person__search_text", "pk")
+        attendees = attendees.only("session", "person__first_name", "person__last_name")
+        return rows.select_related("slot__session__course").prefetch_related(
+            Prefetch("slot__session__registrations", attendees, to_attr="attendees")
+        )
+
+    def describe(self, row: Any, reading: Reading) -> Sentence:
+        session = row.slot.session
+        count = format_count(len(session.attendees), "participant")
+        text = format_html("{} à « {} »", count, link_to_record(session, str(session.course)))
+        if not self._may_name_attendees(session.course, reading.user):
+            return Sentence(text)
+        names = [[link_to_record(seat, str(seat.person or "Personne effacée"))] for seat in session.attendees]
+        return Sentence(text, [format_html_join(", ", "{}", names)])
+
+    def _may_name_attendees(self, course: Course, user: User) -> bool:
+        if user.has_perm(VIEW_REGISTRATIONS):
+            return True
+        return course.kind == Course.Kind.EVENT and user.has_perm(MANAGE_EVENTS)
