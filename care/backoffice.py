@@ -1,4 +1,4 @@
-"""Back-office additions of the directories: dashboard panels, the gaps report and organisation sections."""
+"""Back-office additions of the directories: dashboard panels and the gaps report."""
 
 from __future__ import annotations
 
@@ -9,9 +9,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.text import slugify
 
-from association.organisations.backoffice import sections
 from care.entries.services import batches
-from care.entries.status import format_entry_status
 from care.gaps import DirectoryGaps
 from care.missing_sections import get_section_title
 from care.models import (
@@ -31,7 +29,6 @@ from cms.backoffice.views.inspection import FieldsSection, TableSection
 from cms.core.dated import today
 
 if TYPE_CHECKING:
-    from association.organisations.models import Organisation
     from association.people.models import User
 
 
@@ -160,29 +157,3 @@ def directory_gaps_panel() -> dashboard.DashboardPanel | None:
     gaps = [gap for gap in DirectoryGaps().all() if gap.rows]
     lines = [(f"{gap.title} ({len(gap.rows)})", f"{url}#{slugify(gap.title)}") for gap in gaps]
     return dashboard.DashboardPanel("Annuaires à compléter", len(gaps), url, lines)
-
-
-@sections.register_section(tab="Offre de soins", permission="care.view_tumorboard")
-def organisation_boards_section(organisation: Organisation, user: User) -> TableSection | None:
-    boards = (
-        TumorBoard.objects.involving(organisation).select_related("organisation").prefetch_related("changes")
-    )
-    rows = [
-        [link_to_record(board), board.schedule, format_entry_status(board)]
-        for board in boards.with_public_page()
-    ]
-    return TableSection("RCP", ["RCP", "Rythme", "Statut"], rows, tab="Offre de soins") if rows else None
-
-
-@sections.register_section(tab="Offre de soins", permission="care.view_careservice")
-def organisation_services_section(organisation: Organisation, user: User) -> TableSection | None:
-    services = CareService.objects.filter(organisation=organisation).select_related("organisation")
-    rows = [
-        [link_to_record(service, service.title), service.get_kind_display(), format_entry_status(service)]
-        for service in services.with_public_page().prefetch_related("changes")
-    ]
-    return (
-        TableSection("Offres de soins", ["Offre", "Nature", "Statut"], rows, tab="Offre de soins")
-        if rows
-        else None
-    )

@@ -21,8 +21,9 @@ from care.coverage.services import (
     send_needs,
 )
 from care.models import RegionalNeed, ValidationBatch
+from care.tones import get_need_tone
 from cms.backoffice import reports
-from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, link_to_record, tone_by
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, link_to_record
 from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.base import PermissionCheckedMixin
@@ -256,12 +257,7 @@ class NeedViewSet(RecordViewSet):
             "get_state_display",
             label="Statut",
             sort_key="state",
-            tone=tone_by(
-                "state",
-                warning=[RegionalNeed.State.RECEIVED],
-                info=[RegionalNeed.State.WORKING],
-                success=[RegionalNeed.State.DONE],
-            ),
+            tone=get_need_tone,
         ),
         AbsoluteDateColumn("sent_on", label="Transmis le", sort_key="sent_on", classname="bo-wide"),
     ]

@@ -1,5 +1,6 @@
 """Back-office viewsets of associated sites, declared activity and shared cancer record (DCC) deployment."""
 
+from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel, FieldRowPanel
 from wagtail.admin.ui.tables import Column
 
@@ -7,8 +8,10 @@ from association.organisations.backoffice.organisations import organisation_choo
 from care.entries.backoffice.entries import ConfirmEntryView, CreateEntryView, EditEntryView, EntryViewSet
 from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS, EntryForm
 from care.entries.status import get_entry_status, get_entry_tone
-from care.facilities.detail_sections import FacilityRecordViewSet, get_requested_facility, get_threshold_tone
+from care.facilities.filters import build_facility_filter
+from care.facilities.record_forms import FacilityRecordViewSet, get_requested_facility
 from care.models import AssociatedSite, DccDeployment, DeclaredActivity
+from care.tones import get_threshold_tone
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
 
 
@@ -61,13 +64,21 @@ class AssociatedSiteViewSet(EntryViewSet):
         return super().get_queryset(request).prefetch_related("partner__licences__activity")
 
 
+class DeclaredActivityFilterSet(WagtailFilterSet):
+    organisation = build_facility_filter("organisation")
+
+    class Meta:
+        model = DeclaredActivity
+        fields = ["year"]
+
+
 class DeclaredActivityViewSet(FacilityRecordViewSet):
     """The viewset of declared activity. It has no export: the figures must stay in the back office."""
 
     model = DeclaredActivity
     icon = "table"
     add_label = "Ajouter une activité"
-    list_filter = ("year",)
+    filterset_class = DeclaredActivityFilterSet
     search_fields = ("organisation__search_text", "activity__label")
     select_related = ("organisation", "activity")
     panels = [

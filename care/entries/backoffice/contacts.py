@@ -5,7 +5,7 @@ from wagtail.admin.ui.tables import Column
 
 from care.boards.services.centres import update_board_centres
 from care.entries.services.contacts import send_contact_welcome
-from care.facilities.detail_sections import FacilityRecordViewSet
+from care.facilities.record_forms import FacilityRecordViewSet
 from care.models import CentreAttachment, DirectoryContact
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.fields import LastDayPanel

@@ -13,11 +13,12 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button, HeaderButton
 
-from association.organisations.backoffice import sections
-from association.organisations.models import Organisation, TumourSite
+from association.organisations.models import TumourSite
+from care.facilities.filters import build_facility_filter
 from care.missing_sections import get_missing_section_notice
 from care.models import HelpPage, Trial, TrialSite
 from care.page_urls import get_public_page_url
+from care.tones import get_recruitment_tone
 from care.trials.backoffice.forms import NewTrialForm, SitesForm, TrialForm
 from care.trials.backoffice.register import (
     ConfirmTrialsView,
@@ -28,11 +29,11 @@ from care.trials.backoffice.register import (
 from care.trials.rules import Phase, Recruitment
 from care.trials.services import sites, trials
 from cms.backoffice import dashboard
-from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone, link_to_record, status_tag, tone_by
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone, link_to_record, status_tag
 from cms.backoffice.filters import checkbox_filter
 from cms.backoffice.search import search_words
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_count, french_date
@@ -41,9 +42,6 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 CHANGE_PERMISSION = "care.change_trial"
-get_recruitment_tone = tone_by(
-    "status", success=[Recruitment.OPEN], info=[Recruitment.SOON], warning=[Recruitment.SUSPENDED]
-)
 STATE_TONES = {Trial.State.PUBLISHED.value: Tone.SUCCESS, Trial.State.TO_CONFIRM.value: Tone.WARNING}
 
 
@@ -251,6 +249,7 @@ class TrialFilterSet(WagtailFilterSet):
     phase = django_filters.ChoiceFilter(label="Phase", choices=Phase.choices, empty_label="Toutes")
     recruiting = checkbox_filter("Ouverts", lambda queryset, name, value: queryset.recruiting())
     to_check = checkbox_filter("À revérifier", lambda queryset, name, value: queryset.to_check())
+    organisation = build_facility_filter("sites__organisation")
 
 
 class TrialViewSet(RecordViewSet):
@@ -355,16 +354,3 @@ def trials_panel(user: User) -> dashboard.DashboardPanel:
         lines.append(("Des données du registre ont plus d’un mois", reverse("trial:register")))
     first_url = lines[0][1] if lines else ""
     return dashboard.DashboardPanel("Essais cliniques", len(lines), first_url, lines)
-
-
-@sections.register_section(tab="Offre de soins", permission="care.view_trial")
-def organisation_trials_section(organisation: Organisation, user: User) -> TableSection | None:
-    trial_sites = organisation.trial_sites.select_related("trial").order_by("-trial")
-    rows = [
-        [link_to_record(site.trial), status_tag(site.get_status_display(), get_recruitment_tone(site))]
-        for site in trial_sites.defer("trial__criteria", "trial__search_text")
-    ]
-    heading = f"Essais cliniques ({len(rows)})"
-    return (
-        CollapsedTableSection(heading, ["Essai", "Recrutement"], rows, tab="Offre de soins") if rows else None
-    )
