@@ -29,6 +29,7 @@ from observatory.models import (
     Submission,
 )
 from observatory.sentinels import rules as sentinels_rules
+from observatory.sentinels.models import build_is_urgent
 from observatory.uploads import regional
 
 if TYPE_CHECKING:
@@ -100,10 +101,7 @@ def cycle_to_finish(user: User) -> DashboardPanel | None:
 
 @dashboard.register(permission="observatory.change_difficulty", priority=dashboard.Priority.HIGH)
 def severe_difficulties(user: User) -> DashboardPanel:
-    latest = Cycle.objects.values("pk")[:1]
-    severe = Difficulty.objects.filter(
-        answer__cycle=latest, severity=Difficulty.Severity.SEVERE, forwardings=None
-    )
+    severe = Difficulty.objects.filter(build_is_urgent())
     url = reverse("difficulty:index", query={"severity": Difficulty.Severity.SEVERE.value})
     return build_panel(
         "Difficultés graves", severe.select_related("answer__organisation"), url, is_urgent=True

@@ -376,6 +376,13 @@ class SubscriptionPreference(models.Model):
         ]
 
     @property
+    def proof_display(self) -> str:
+        """The version of the consent text, or the recorded evidence."""
+        if "text" in self.proof:
+            return f"Texte {self.proof['text']}"
+        return self.proof.get("evidence", "")
+
+    @property
     def subscriber(self) -> Person | Contact | None:
         return self.person or self.contact
 

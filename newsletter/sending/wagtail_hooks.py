@@ -9,7 +9,6 @@ from newsletter.audiences.backoffice.segments import segments
 from newsletter.audiences.backoffice.subscribers import subscribers
 from newsletter.issues.backoffice import newsletters
 from newsletter.sending.backoffice import dashboard as dashboard
-from newsletter.sending.backoffice import history as history
 from newsletter.sending.backoffice import issue_editor as issue_editor
 from newsletter.sending.backoffice import stopping_alerts as stopping_alerts
 from newsletter.sending.backoffice.campaigns import campaigns

@@ -13,9 +13,8 @@ from wagtail.admin.widgets.button import Button
 
 from association.people.backoffice.choosers import person_chooser
 from association.people.services.follow_up_tasks import notify_responsible
-from association.records.follow_up_tasks import FollowUpTask
 from cms.backoffice import detail_buttons
-from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone, link, status_tag
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, status_tag
 from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.views.inspection import TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -23,16 +22,10 @@ from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
 from cms.site.editorial.models import Crisis
 from observatory.models import Indicator, Lesson, PracticeAudit
+from observatory.tones import get_task_tone
 
 if TYPE_CHECKING:
     from association.people.models import User
-
-
-def get_task_tone(task: FollowUpTask) -> Tone:
-    """Return the tone of a lesson's action, or of a project's step."""
-    if task.done_on:
-        return Tone.SUCCESS
-    return {"En retard": Tone.DANGER, "À faire": Tone.INFO}.get(task.status_display, Tone.NEUTRAL)
 
 
 class LessonCreateView(RecordCreateView):

@@ -4,7 +4,7 @@ from datetime import date
 from typing import ClassVar, Self
 
 from django.db import models
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 
 from association.organisations.models import Organisation
 from association.people.models import Person
@@ -12,6 +12,7 @@ from cms.core.account_field import account_field
 from cms.core.dated import Dated, DatedQuerySet, today
 from cms.core.detail_pages import DetailPageMixin
 from cms.core.french import french_date
+from observatory.forwarding.models import Forwarding
 from observatory.sentinels import rules
 
 
@@ -162,3 +163,19 @@ class Difficulty(DetailPageMixin, models.Model):
 
     def __str__(self) -> str:
         return f"{self.get_theme_display()}, {self.answer.organisation}"
+
+    @property
+    def severity_display(self) -> str:
+        label = self.get_severity_display()
+        if self.was_severe and self.severity != self.Severity.SEVERE:
+            return f"{label} (initialement signalée comme grave)"
+        return f"{label} (déjà signalée)" if self.is_ongoing and self.severity else label
+
+
+def build_is_urgent() -> Q:
+    """Return the condition that a difficulty of the latest survey is severe, and not yet forwarded."""
+    return Q(
+        ~Exists(Forwarding.objects.filter(difficulty=OuterRef("pk"))),
+        answer__cycle=Cycle.objects.values("pk")[:1],
+        severity=Difficulty.Severity.SEVERE,
+    )

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from django import forms
 from django.db.models import Count, Q, QuerySet
@@ -14,9 +13,8 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 from wagtail.permissions import policy_registry
 
-from association.organisations.backoffice import sections
 from care.models import YearlyReview
-from cms.backoffice.display import AbsoluteDateColumn, link, status_tag, tone_by
+from cms.backoffice.display import AbsoluteDateColumn, link
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.base import PermissionCheckedMixin
@@ -37,15 +35,7 @@ from observatory.submissions.reviews import get_reviews
 from observatory.submissions.views import BaseSubmissionFormView
 from observatory.texts import make_patient_free_text_field
 
-if TYPE_CHECKING:
-    from association.organisations.models import Organisation
-    from association.people.models import User
-
-
 State = Submission.State
-get_submission_tone = tone_by(
-    "state", info=Submission.OPEN_STATES, warning=[State.SUBMITTED], success=[State.VALIDATED]
-)
 
 
 class IndicatorsField(forms.ModelMultipleChoiceField):
@@ -376,26 +366,6 @@ class CollectionViewSet(RecordViewSet):
     def get_queryset(self, request):
         counts = {"expected": Count("submissions"), "sent": Count("submissions__submitted_on")}
         return Collection.objects.annotate(**counts).order_by("-year", "-pk")
-
-
-@sections.register_section(tab="Offre de soins", permission="observatory.change_collection")
-def get_submissions_section(organisation: Organisation, user: User) -> TableSection | None:
-    """List an organisation's submissions on its detail page."""
-    rows = [
-        [
-            link(submission.collection, submission.get_backoffice_url()),
-            status_tag(submission.get_state_display(), get_submission_tone(submission)),
-            french_date(submission.submitted_on),
-        ]
-        for submission in Submission.objects.filter(organisation=organisation)
-        .select_related("collection")
-        .order_by("-pk")
-    ]
-    return (
-        TableSection("Données transmises", ["Collecte", "Statut", "Transmis le"], rows, tab="Offre de soins")
-        if rows
-        else None
-    )
 
 
 collection_viewset = CollectionViewSet()

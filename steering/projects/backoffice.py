@@ -15,7 +15,7 @@ from cms.backoffice.views.inspection import Notice, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import euros, french_date
 from cms.core.primary_keys import parse_pk
-from observatory.lessons.backoffice import get_task_tone
+from observatory.tones import get_task_tone
 from steering.backoffice import child_tables
 from steering.backoffice.kinds import KindCreateView, KindDependentForm, OwnedRecordForm
 from steering.fields import format_amount

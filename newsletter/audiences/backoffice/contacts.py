@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 import django_filters
 from django import forms
@@ -19,22 +19,16 @@ from association.custom_fields.forms import build_tags_field
 from association.custom_fields.lists import CustomColumnsMixin, CustomFiltersMixin, TagView
 from association.custom_fields.models import TAGS_LABEL, CustomFieldSet
 from association.custom_fields.rules import YES
-from association.people.backoffice import sections
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.filters import CHECKBOXES
-from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.transitions import ActionView
-from cms.backoffice.views.inspection import CollapsedTableSection, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.suppression_list import get_suppression_reason, suppress
 from newsletter.audiences.tags import get_or_create_tag_keys, parse_tags
-
-if TYPE_CHECKING:
-    from association.people.models import Person, User
-
 
 CONTACT_FIELDS = ["address", "name", "organisation", "kind", "source", "known_since"]
 
@@ -230,7 +224,7 @@ contacts = ContactViewSet()
 suppressions = SuppressionViewSet()
 
 
-# The subscriptions and opt-outs below are shown with their proof on the detail page of a person or contact.
+# The subscriptions and opt-outs below are shown with their proof on the detail page of a contact.
 
 PREFERENCE_HEADINGS = ["Newsletter", "Abonnement", "Date", "Origine", "Preuve"]
 
@@ -242,46 +236,7 @@ def get_preference_rows(preferences: QuerySet[SubscriptionPreference]) -> list[l
             "Oui" if preference.is_subscribed else "Non",
             french_date(preference.at),
             preference.get_source_display(),
-            describe_proof(preference),
+            preference.proof_display,
         ]
         for preference in preferences.select_related("newsletter")
     ]
-
-
-def describe_proof(preference: SubscriptionPreference) -> str:
-    """Return the proof of a preference: the version of the consent text, or the recorded evidence."""
-    if "text" in preference.proof:
-        return f"Texte {preference.proof['text']}"
-    return preference.proof.get("evidence", "")
-
-
-@sections.register_section
-def subscription_history_section(person: Person, user: User) -> CollapsedTableSection | None:
-    """Return a person's subscription history, or None if it is empty or the user may not view it."""
-    if not user.has_perm("audiences.view_subscriptionpreference"):
-        return None
-    rows = get_preference_rows(SubscriptionPreference.objects.for_person(person))
-    return (
-        CollapsedTableSection("Abonnements aux newsletters", PREFERENCE_HEADINGS, rows, tab="E-mails")
-        if rows
-        else None
-    )
-
-
-@sections.register_section
-def build_contacts_section(person: Person, user: User) -> TableSection | None:
-    """Build the section that shows how the person's addresses entered the newsletters' contacts."""
-    if not user.has_perm("audiences.view_contact"):
-        return None
-    rows = [
-        [
-            link_if_allowed(reverse("contact:edit", args=[contact.pk]), contact.address),
-            contact.get_kind_display(),
-            contact.format_tags(),
-            contact.source,
-            french_date(contact.known_since),
-        ]
-        for contact in Contact.objects.owned_by(person)
-    ]
-    headings = ["Adresse e-mail", "Nature", TAGS_LABEL, "Source", "Date de collecte"]
-    return TableSection("Contact des newsletters", headings, rows, tab="E-mails") if rows else None

@@ -12,7 +12,6 @@ from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
 from cms.backoffice.search import EMAIL_SEARCH_FIELD, search_words
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
-from newsletter.audiences.backoffice.contacts import describe_proof
 from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression, address_hash
 from newsletter.issues.models import Newsletter
 
@@ -110,7 +109,7 @@ class SubscriberViewSet(RecordViewSet):
                 "is_subscribed",
                 "at",
                 "source",
-                ("Preuve", describe_proof),
+                ("Preuve", "proof_display"),
             ],
         ),
     )
@@ -121,7 +120,7 @@ class SubscriberViewSet(RecordViewSet):
         ("Statut", "status"),
         ("Date", "at"),
         ("Origine", "get_source_display"),
-        ("Preuve", describe_proof),
+        ("Preuve", "proof_display"),
     ]
 
     def get_queryset(self, request):

@@ -14,7 +14,7 @@ from django.utils.html import format_html_join
 from django.utils.safestring import mark_safe
 from wagtail.admin.ui.tables import Column
 
-from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, phone_link, status_tag, tone_by
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, phone_link, status_tag
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -25,6 +25,7 @@ from observatory.models import Answer, Cycle, Difficulty, ObservatoryPage, Senti
 from observatory.sentinels import rules, services
 from observatory.sentinels.forms import SurveyAnswerForm
 from observatory.texts import make_patient_free_text_field
+from observatory.tones import get_severity_tone
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -240,7 +241,7 @@ class CycleDetailView(RecordInspectView):
             [
                 link(record.get_theme_display(), record.get_backoffice_url()),
                 record.answer.organisation,
-                status_tag(describe_severity(record), get_severity_tone(record)),
+                status_tag(record.severity_display, get_severity_tone(record)),
                 record.text,
                 format_phone_contacts(
                     sentinels.get(record.answer.organisation_id, ()), record.answer.organisation
@@ -292,21 +293,6 @@ class CycleDetailView(RecordInspectView):
         if unanswered and self.is_current and today() >= self.object.opened_on + rules.CALLS:
             sections.insert(0, sections.pop(1))
         return sections
-
-
-get_severity_tone = tone_by(
-    "severity",
-    success=[Difficulty.Severity.SOLVED],
-    warning=[Difficulty.Severity.SERIOUS],
-    danger=[Difficulty.Severity.SEVERE],
-)
-
-
-def describe_severity(difficulty: Difficulty) -> str:
-    label = difficulty.get_severity_display()
-    if difficulty.was_severe and difficulty.severity != Difficulty.Severity.SEVERE:
-        return f"{label} (initialement signalée comme grave)"
-    return f"{label} (déjà signalée)" if difficulty.is_ongoing and difficulty.severity else label
 
 
 class CycleViewSet(RecordViewSet):
@@ -374,21 +360,21 @@ class DifficultyViewSet(RecordViewSet):
     transitions = (ForwardDifficultyView,)
     list_display = [
         "__str__",
-        StatusColumn("severity", label="Gravité", accessor=describe_severity, tone=get_severity_tone),
+        StatusColumn("severity", label="Gravité", accessor="severity_display", tone=get_severity_tone),
         Column("answer.cycle", label="Enquête"),
     ]
     export = [
         ("Enquête du", "answer.cycle.opened_on"),
         ("Structure", "answer.organisation"),
         ("Thème", "get_theme_display"),
-        ("Gravité", describe_severity),
+        ("Gravité", "severity_display"),
         ("Précisions", "text"),
     ]
     sections = [
         (
             "Difficulté",
             [
-                ("Gravité", describe_severity),
+                ("Gravité", "severity_display"),
                 "text",
                 ("Enquête", lambda difficulty: difficulty.answer.cycle),
                 ("Contact", format_difficulty_contacts),
