@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from html import unescape
@@ -14,7 +14,7 @@ from django.utils.html import conditional_escape, strip_tags
 from django.utils.http import urlencode
 from django.utils.text import Truncator
 
-from association.involvements.registry import Line, Topic
+from association.involvements.registry import Line, Sentence, Topic
 from association.involvements.story import Entry, Holding, Story
 from cms.backoffice.views.inspection import SUMMARY_TAB, DeferredSections, RecordInspectView
 
@@ -32,7 +32,9 @@ THREAD_ID = "fil"
 
 ENTRIES_PER_PAGE = 20
 ITEMS_IN_SIGHT = 3
-HELD_ROWS_IN_SIGHT = 8
+#: A phone shows fewer, so that its first screen reaches the thread.
+ITEMS_ON_PHONE = {Line.CALL: 2, Line.OWED: 2, Line.SEATS: 1, Line.GROUPS: 1, Line.OPEN: 2}
+HELD_ROWS_IN_SIGHT = 5
 #: The details of an entry are folded past this number of characters, or of lines.
 DETAIL_LENGTH_IN_SIGHT = 280
 DETAIL_LINES_IN_SIGHT = 4
@@ -45,6 +47,7 @@ EMPTY_LINE_WORDS = {
     Line.GROUPS: "Aucun",
     Line.OPEN: "Rien",
 }
+PARTLY_READ_WORDS = "Rien de visible pour votre rôle"
 
 
 @dataclass(frozen=True)
@@ -53,18 +56,40 @@ class SummaryLine:
 
     line: Line
     items: list[str]
+    empty_words: str
 
     @property
-    def first_items(self) -> list[str]:
-        return self.items[:ITEMS_IN_SIGHT]
+    def phone_items(self) -> list[str]:
+        return self.items[: ITEMS_ON_PHONE[self.line]]
+
+    @property
+    def wide_items(self) -> list[str]:
+        """The items that are in sight, except on a phone."""
+        return self.items[ITEMS_ON_PHONE[self.line] : ITEMS_IN_SIGHT]
 
     @property
     def folded_items(self) -> list[str]:
         return self.items[ITEMS_IN_SIGHT:]
 
     @property
-    def empty_word(self) -> str:
-        return EMPTY_LINE_WORDS[self.line]
+    def folded_count_on_phone(self) -> int:
+        return len(self.items) - len(self.phone_items)
+
+
+def build_lines(story: Story) -> list[SummaryLine]:
+    """Return the lines. An empty one does not say « Rien » to a role that reads only a part of it."""
+    refused_lines = story.get_refused_lines()
+    lines = []
+    for line, items in story.get_lines().items():
+        empty_words = PARTLY_READ_WORDS if line in refused_lines else EMPTY_LINE_WORDS[line]
+        ordered = _bring_number_in_sight(items) if line == Line.CALL else items
+        lines.append(SummaryLine(line, ordered, empty_words))
+    return lines
+
+
+def _bring_number_in_sight(items: list[str]) -> list[str]:
+    """Keep the main contact first, then put those who have a telephone before those who have none."""
+    return items[:1] + sorted(items[1:], key=lambda item: 'href="tel:' not in item)
 
 
 @dataclass(frozen=True)
@@ -159,7 +184,7 @@ class SummarySection:
 
     @cached_property
     def lines(self) -> list[SummaryLine]:
-        return [SummaryLine(line, items) for line, items in self.view.story.get_lines().items()]
+        return build_lines(self.view.story)
 
     @cached_property
     def note_box(self) -> object | None:
@@ -175,9 +200,16 @@ class HoldingsSection:
     """All that the record holds today."""
 
     holdings: list[Holding]
-    rows_in_sight = HELD_ROWS_IN_SIGHT
     tab = CURRENT_TAB
     template_name = "association/involvements/holdings.html"
+
+    @property
+    def parts(self) -> Iterator[tuple[Holding, list[Sentence], list[Sentence]]]:
+        """Each holding, with its rows in sight and its folded rows. A row or two are not worth folding."""
+        for holding in self.holdings:
+            rows = holding.sentences
+            count = HELD_ROWS_IN_SIGHT if len(rows) > HELD_ROWS_IN_SIGHT + 2 else len(rows)
+            yield holding, rows[:count], rows[count:]
 
 
 class StoryMixin(_View):

@@ -114,6 +114,17 @@ class Story:
                 items[line] += involvement.summarise(rows, self.reading)
         return {line: items[line] for line in Line if line in items}
 
+    def get_refused_lines(self) -> set[Line]:
+        """Return the lines to which an involvement belongs for which the user lacks the permission."""
+        lines = {
+            involvement.get_line(self.reading)
+            for involvement in get_involvements()
+            if involvement.get_paths(self.reading)
+            and involvement.code not in self.involvements
+            and not any(map(self.reading.user.has_perm, involvement.permissions))
+        }
+        return {line for line in lines if line}
+
     def get_holdings(self) -> list[Holding]:
         """Return what the record holds today, or will hold, in the order of the topics."""
         holdings = []

@@ -15,7 +15,7 @@ from wagtail.permissions import policy_registry
 from association.correspondence.entry_points import ListWriteView, RecordWriteView
 from association.correspondence.letter_views import LETTER_VIEWS
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
-from association.membership.backoffice.membership_actions import AddMemberView
+from association.membership.backoffice.membership_actions import RECORD_KEEPING_VIEWS, AddMemberView
 from association.membership.backoffice.memberships import (
     STATUS_TONES,
     get_membership_notices,
@@ -92,11 +92,15 @@ class MemberOrganisationInspectView(OrganisationInspectView):
         return [*notices, *super().get_notices()]
 
     def get_action_buttons(self):
-        """Return the actions of the membership. Tags are in the form."""
+        """Return the actions of the membership, except those of its line in « En cours »."""
         user = self.request.user
         actions = []
         if self.membership:
-            actions = get_transition_buttons(membership_viewset, self.membership, user)
+            on_its_line = [view.label for view in RECORD_KEEPING_VIEWS]
+            buttons = get_transition_buttons(membership_viewset, self.membership, user)
+            actions = [
+                button for button in buttons if button["is_primary"] or button["label"] not in on_its_line
+            ]
         is_open = any(membership.status in Status.open() for membership in self.memberships)
         if is_open or self.object.parent_id or not user.has_perm("membership.add_membership"):
             return actions
