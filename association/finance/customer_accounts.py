@@ -61,9 +61,9 @@ class Account:
 
     def get_absorbed_accounts(self, organisation: Organisation) -> dict[Organisation, Account]:
         """Return the part of each body that an organisation has absorbed, if it has a debt or a credit."""
-        bodies = get_absorbed([organisation])
-        if not bodies:
+        if not organisation.absorbed_memberships.exists():
             return {}
+        bodies = get_absorbed([organisation])
         whole = Account(
             self.invoices.filter(organisation__in=bodies), self.payments.filter(organisation__in=bodies)
         )
@@ -77,7 +77,7 @@ class Account:
     @cached_property
     def unpaid(self) -> list[Invoice]:
         """The invoices that have a balance, latest first."""
-        return list(self.invoices.unpaid())
+        return list(self.invoices.with_sums().unpaid())
 
     @property
     def owed(self) -> Decimal:

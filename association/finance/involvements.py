@@ -2,15 +2,17 @@
 
 from collections.abc import Sequence
 from functools import cached_property
+from typing import Any
 
-from django.db.models import Exists, Model, OuterRef, Q, QuerySet
+from django.db.models import Model, Q, QuerySet
+from django.db.models.lookups import GreaterThan
 from django.urls import reverse
 from django.utils.html import format_html
 
 from association.finance.credits import sum_credit
 from association.finance.customer_accounts import Account, describe_account
 from association.finance.models import Invoice, Payment
-from association.finance.querysets import WHOLE_LEDGER_PERMISSION, build_is_unpaid
+from association.finance.querysets import IS_OWED_BACK, WHOLE_LEDGER_PERMISSION, build_credit, build_is_unpaid
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.transitions import get_transition_actions
 from association.people.models import User
@@ -84,7 +86,7 @@ class Invoices(LedgerInvolvement[Invoice]):
         return self.is_unpaid
 
     def prepare(self, rows: QuerySet[Invoice], reading: Reading) -> QuerySet[Invoice]:
-        return rows.with_balance()  # type: ignore[attr-defined]
+        return rows.with_sums()  # type: ignore[attr-defined]
 
     def describe(self, row: Invoice, reading: Reading) -> Sentence:
         from association.finance.backoffice.actions import RecordPaymentView, RemindView
@@ -128,16 +130,15 @@ class Payments(LedgerInvolvement[Payment]):
 
     @cached_property
     def is_unsettled(self) -> Q:
-        same = Payment.objects.filter(pk=OuterRef("pk"))
-        return Q(Exists(same.unallocated())) | Q(Exists(same.owed_back()))
+        return Q(GreaterThan(build_credit(Payment), 0)) | IS_OWED_BACK
 
     def get_current_filter(self) -> Q:
         return self.is_unsettled
 
     def prepare(self, rows: QuerySet[Payment], reading: Reading) -> QuerySet[Payment]:
-        return rows.with_credit().select_related("refunded_payment")  # type: ignore[attr-defined]
+        return rows.with_credit().annotate(is_owed_back=IS_OWED_BACK)  # type: ignore[attr-defined]
 
-    def describe(self, row: Payment, reading: Reading) -> Sentence:
+    def describe(self, row: Any, reading: Reading) -> Sentence:
         from association.finance.backoffice.actions import AllocateView, RefundView
 
         text = format_html("{} : {}", link_to_record(row), euros(row.amount))
@@ -145,7 +146,7 @@ class Payments(LedgerInvolvement[Payment]):
         if row.cancelled_on:
             details.append(f"Annulé le {french_date(row.cancelled_on)} : {row.cancellation_reason}")
             return Sentence(text, details, status_tag(row.status_display, Tone.NEUTRAL))
-        if row.refunded_payment and row.refunded_payment.cancelled_on:
+        if row.is_owed_back:
             details.append("Le paiement remboursé a été annulé depuis.")
             return Sentence(text, details, status_tag("À récupérer", Tone.WARNING))
         if not row.credit:

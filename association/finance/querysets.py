@@ -1,4 +1,4 @@
-"""Querysets of the ledger. Balances, states and the rule for overdue invoices are written here only."""
+"""Querysets of the ledger. Balances and deadlines are written here only."""
 
 from __future__ import annotations
 
@@ -31,6 +31,8 @@ WHOLE_LEDGER_PERMISSION = "finance.audit_invoice"
 MAX_REJECTION_DELAY = timedelta(days=60)
 MONEY_FIELD: models.DecimalField = models.DecimalField(max_digits=11, decimal_places=2)
 ZERO = Value(0, output_field=MONEY_FIELD)
+#: A refund was made out of a payment that has been cancelled since.
+IS_OWED_BACK = Q(cancelled_on=None, refunded_payment__cancelled_on__isnull=False)
 
 
 def round_sum(expression: Any) -> Round:
@@ -129,11 +131,19 @@ def build_balance(
     }
 
 
-def build_is_unpaid(model: type[models.Model], path: str = "") -> Q:
+def build_is_unpaid(model: type[models.Model]) -> Q:
     """Return the condition of `InvoiceQuerySet.unpaid()`, for a query that needs no sum and no state."""
-    sums = build_balance(model, None, path)
-    balance = F(f"{path}total") - sums["paid_sum"] - sums["credited_sum"] - sums["written_off_sum"]
-    return Q((f"{path}corrected_invoice", None), GreaterThan(round_sum(balance), 0))
+    sums = build_balance(model, None)
+    balance = F("total") - sums["paid_sum"] - sums["credited_sum"] - sums["written_off_sum"]
+    return Q(GreaterThan(round_sum(balance), 0), corrected_invoice=None)
+
+
+def build_credit(model: type[models.Model]) -> Case:
+    """Return an expression for the part of a payment that is neither allocated nor refunded."""
+    allocated = sum_related(model, "allocations", "amount")
+    refunded = sum_related(model, "refunds", "amount", cancelled_on=None)
+    credit = round_sum(F("amount") - allocated - refunded)
+    return Case(When(refunded_payment=None, cancelled_on=None, then=credit), default=ZERO)
 
 
 class Balance(TypedDict):
@@ -194,6 +204,15 @@ class InvoiceQuerySet(LedgerQuerySet):
         if on is None and "outstanding_sum" in self.query.annotations:
             return cast("InvoiceQuerySet[WithAnnotations[Invoice, Balance]]", self)
         return self.annotate(**build_balance(self.model, on))
+
+    def with_sums(self) -> Self:
+        """Annotate what `with_balance()` does, except `state`, whose SQL takes the longest to build.
+
+        Each invoice works out its own state, on which the query cannot filter.
+        """
+        balance = build_balance(self.model, None)
+        del balance["state"]
+        return self.annotate(**balance)
 
     def unpaid(self, on: date | None = None) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return the invoices that have an outstanding balance, overdue or not."""
@@ -286,16 +305,11 @@ class PaymentQuerySet(LedgerQuerySet):
 
     def owed_back(self) -> Self:
         """Return the refunds that were made out of a payment cancelled since."""
-        return self.filter(cancelled_on=None, refunded_payment__cancelled_on__isnull=False)
+        return self.filter(IS_OWED_BACK)
 
     def with_credit(self) -> Self:
         """Annotate `credit_sum`, the part of each payment that is neither allocated nor refunded."""
-        allocated = sum_related(self.model, "allocations", "amount")
-        refunded = sum_related(self.model, "refunds", "amount", cancelled_on=None)
-        credit = round_sum(F("amount") - allocated - refunded)
-        return self.annotate(
-            credit_sum=Case(When(refunded_payment=None, cancelled_on=None, then=credit), default=ZERO)
-        )
+        return self.annotate(credit_sum=build_credit(self.model))
 
     def unallocated(self) -> Self:
         """Return the payments of which a part is still to allocate or to refund."""

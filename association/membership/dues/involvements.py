@@ -9,8 +9,7 @@ from django.utils.html import format_html
 
 from association.finance.customer_accounts import Account
 from association.finance.involvements import VIEW_PERMISSION, describe_absorbed, describe_owed
-from association.finance.models import Invoice
-from association.finance.querysets import WHOLE_LEDGER_PERMISSION, build_is_unpaid
+from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.transitions import get_transition_actions
 from association.membership.models import Due
@@ -24,10 +23,6 @@ class DueInvolvement(Involvement[Due]):
     permissions = ("membership.view_due",)
     topic = Topic.INVOICES
     includes_sites = False
-
-    def prepare(self, rows: QuerySet[Due], reading: Reading) -> QuerySet[Due]:
-        dues = rows.with_balance()  # type: ignore[attr-defined]
-        return dues.select_related("membership__organisation", "invoice__organisation")
 
     def describe(self, row: Due, reading: Reading) -> Sentence:
         from association.membership.dues.backoffice.dues import format_state, get_due_tone
@@ -67,10 +62,13 @@ class UncalledDues(DueInvolvement):
     def get_current_filter(self) -> Q:
         return self.is_to_call
 
+    def prepare(self, rows: QuerySet[Due], reading: Reading) -> QuerySet[Due]:
+        return rows.uncalled().select_related("membership__organisation")  # type: ignore[attr-defined]
+
 
 @register
 class CalledDues(DueInvolvement):
-    """The dues that were called, for a user who may not read their invoices. The unpaid ones are current."""
+    """The dues that were called, for a user who may not read their invoices."""
 
     code = "called_due"
     label = "Cotisations"
@@ -86,12 +84,9 @@ class CalledDues(DueInvolvement):
         reads_calls = reading.user.has_perms([VIEW_PERMISSION, WHOLE_LEDGER_PERMISSION])
         return super().is_readable(reading) and not reads_calls
 
-    @cached_property
-    def is_unpaid(self) -> Q:
-        return build_is_unpaid(Invoice, "invoice__")
-
-    def get_current_filter(self) -> Q:
-        return self.is_unpaid
+    def prepare(self, rows: QuerySet[Due], reading: Reading) -> QuerySet[Due]:
+        dues = rows.with_balance()  # type: ignore[attr-defined]
+        return dues.select_related("membership__organisation", "invoice__organisation")
 
     def summarise(self, rows: Sequence[Due], reading: Reading) -> list[str]:
         organisation = reading.record

@@ -8,7 +8,7 @@ from django.db.models import Case, F, Max, Q, Value, When
 from django.db.models.functions import Coalesce, Greatest
 
 from association.finance.models import Invoice
-from association.finance.querysets import Balance, build_balance, round_sum
+from association.finance.querysets import ZERO, Balance, build_balance, round_sum
 from association.membership.dues.rules import DueState
 from cms.core.dated import today
 from cms.core.querysets import BaseQuerySet
@@ -17,6 +17,14 @@ if TYPE_CHECKING:
     from django_stubs_ext import WithAnnotations
 
     from association.membership.dues.models import Due
+
+
+#: The state of a due that has no invoice.
+UNCALLED_STATE = Case(
+    When(amount=0, reduction_reason="", then=Value(DueState.NOTHING.value)),
+    When(amount=F("reduction"), then=Value(DueState.EXEMPT.value)),
+    default=Value(DueState.TO_CALL.value),
+)
 
 
 class DueBalance(Balance):
@@ -35,12 +43,19 @@ class DueQuerySet(BaseQuerySet):
             "outstanding_sum": Coalesce(balance["outstanding_sum"], round_sum(F("amount") - F("reduction"))),
             "state": Case(
                 When(invoice__isnull=False, then=balance["state"]),
-                When(amount=0, reduction_reason="", then=Value(DueState.NOTHING.value)),
-                When(amount=F("reduction"), then=Value(DueState.EXEMPT.value)),
-                default=Value(DueState.TO_CALL.value),
+                default=UNCALLED_STATE,
             ),
         }
         return self.annotate(called_on=F("invoice__issued_on"), due_on=F("invoice__due_on"), **balance)
+
+    def uncalled(self) -> Self:
+        """Return the dues that have no invoice, with the sums and the state of `with_balance()`, cheaply."""
+        return self.filter(invoice=None).annotate(
+            paid_sum=ZERO,
+            written_off_sum=ZERO,
+            outstanding_sum=round_sum(F("amount") - F("reduction")),
+            state=UNCALLED_STATE,
+        )
 
     def in_state(
         self, *states: DueState, on: date | None = None
