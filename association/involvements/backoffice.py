@@ -35,6 +35,8 @@ ITEMS_IN_SIGHT = 3
 #: A phone shows fewer, so that its first screen reaches the thread.
 ITEMS_ON_PHONE = {Line.CALL: 2, Line.OWED: 2, Line.SEATS: 1, Line.GROUPS: 1, Line.OPEN: 2}
 HELD_ROWS_IN_SIGHT = 5
+#: « En cours » begins with these.
+LEADING_TOPICS = (Topic.MEMBERSHIP, Topic.ROLES)
 #: The details of an entry are folded past this number of characters, or of lines.
 DETAIL_LENGTH_IN_SIGHT = 280
 DETAIL_LINES_IN_SIGHT = 4
@@ -206,7 +208,7 @@ class HoldingsSection:
     @property
     def parts(self) -> Iterator[tuple[Holding, list[Sentence], list[Sentence]]]:
         """Each holding, with its rows in sight and its folded rows. A row or two are not worth folding."""
-        for holding in self.holdings:
+        for holding in sorted(self.holdings, key=lambda held: held.involvement.topic not in LEADING_TOPICS):
             rows = holding.sentences
             count = HELD_ROWS_IN_SIGHT if len(rows) > HELD_ROWS_IN_SIGHT + 2 else len(rows)
             yield holding, rows[:count], rows[count:]

@@ -17,7 +17,7 @@ from association.membership.backoffice.requirements import (
 )
 from association.membership.leaving.models import Resignation
 from association.membership.models import CollegePeriod, Membership, MembershipEvent
-from association.membership.rules.lifecycle import DEPARTURE_EVENTS, EventKind
+from association.membership.rules.lifecycle import DEPARTURE_EVENTS, EventKind, Status
 from cms.backoffice.display import Tone, link_to_record, status_tag, tone_by
 from cms.core.dated import today
 from cms.core.french import format_list, format_since, french_date
@@ -69,7 +69,12 @@ class Memberships(MembershipInvolvement[Membership]):
             details.append(f"Il manque : {format_list(missing)}")
         get_tone = tone_by("status", **STATUS_TONES)
         status = status_tag(row.get_status_display(), get_tone(row))
-        return Sentence(text, details, status, get_transition_actions(RECORD_KEEPING_VIEWS, row, reading))
+        actions = get_transition_actions(RECORD_KEEPING_VIEWS, row, reading)
+        has_page = row.status in Status.open() and row.status != Status.CANDIDATE
+        if has_page and reading.user.has_perm(CHANGE_PERMISSION):
+            url = reverse("membership:page_link", args=[row.organisation_id])
+            actions.append(Action("Envoyer le lien de sa page", url))
+        return Sentence(text, details, status, actions)
 
 
 @register
