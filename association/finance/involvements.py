@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from functools import cached_property
 from typing import Any
 
-from django.db.models import Model, Q, QuerySet
+from django.db.models import F, Model, Q, QuerySet
 from django.db.models.lookups import GreaterThan
 from django.urls import reverse
 from django.utils.html import format_html
@@ -86,9 +86,10 @@ class Invoices(LedgerInvolvement[Invoice]):
         return self.is_unpaid
 
     def prepare(self, rows: QuerySet[Invoice], reading: Reading) -> QuerySet[Invoice]:
-        return rows.with_sums()  # type: ignore[attr-defined]
+        invoices = rows.with_sums()  # type: ignore[attr-defined]
+        return invoices.annotate(successor_name=F("transferred_to__customer_name"))
 
-    def describe(self, row: Invoice, reading: Reading) -> Sentence:
+    def describe(self, row: Any, reading: Reading) -> Sentence:
         from association.finance.backoffice.actions import RecordPaymentView, RemindView
         from association.finance.backoffice.invoices import get_invoice_tone
 
@@ -96,13 +97,16 @@ class Invoices(LedgerInvolvement[Invoice]):
         if row.is_credit_note:
             return Sentence(text, details=[row.subject, f"Motif : {row.reason}"])
         status = status_tag(row.status_display, get_invoice_tone(row))
+        details = [row.subject]
+        if row.successor_name:
+            details.append(f"Solde repris par « {row.successor_name} »")
         if not row.outstanding:
-            return Sentence(text, [row.subject], status)
+            return Sentence(text, details, status)
         balance = f"Reste {euros(row.outstanding)}, à payer {row.deadline_display}"
         if row.reminded_on:
             balance += f" · dernière relance le {french_date(row.reminded_on)}"
         actions = get_transition_actions([RecordPaymentView, RemindView], row, reading)
-        return Sentence(text, [row.subject, balance], status, actions)
+        return Sentence(text, [*details, balance], status, actions)
 
     def summarise(self, rows: Sequence[Invoice], reading: Reading) -> list[str]:
         record = reading.record

@@ -23,7 +23,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from django.core.exceptions import ImproperlyConfigured
-from django.db.models import Model, Q, QuerySet, TextChoices
+from django.db.models import Model, OuterRef, Q, QuerySet, TextChoices
 from django.utils.html import format_html
 
 from cms.core.dated import ends_after_q, today
@@ -123,6 +123,9 @@ class Involvement[Row: Model]:
         related: What `describe()` reads, for `select_related()`.
         prefetched: The same for `prefetch_related()`.
         covers: The other fields that it accounts for to the system check, as "app_label.Model.field".
+        last_date_label: The heading of its column in the list of members, if it has `get_dated_rows()`.
+            Saved views know the column by these words.
+        absence_label: The choice of that list's filter « Depuis un an » for the members without a row.
     """
 
     code: str
@@ -141,6 +144,8 @@ class Involvement[Row: Model]:
     related: tuple[str, ...] = ()
     prefetched: tuple[str, ...] = ()
     covers: tuple[str, ...] = ()
+    last_date_label = ""
+    absence_label = ""
 
     def get_rows(self) -> QuerySet[Row]:
         """Return the rows of every record. Keep it light: `prepare()` adds what only sentences need."""
@@ -193,6 +198,10 @@ class Involvement[Row: Model]:
     def get_actions(self, reading: Reading) -> list[Action]:
         """Return what the user may do beside the current rows, such as adding one."""
         return []
+
+    def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[Row]:
+        """Return the rows that count for a member in the list of members, annotated with the date `day`."""
+        raise NotImplementedError
 
     def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
         """Return what « Votre année avec le réseau » says, by member, in a constant number of queries."""

@@ -111,6 +111,8 @@ class SessionsAttended(Involvement[AttendanceMark]):
     topic = Topic.TRAINING
     organisation = ("registration__organisation",)
     start = "slot__day"
+    last_date_label = "Dernière formation"
+    absence_label = "Aucune formation suivie"
 
     def get_rows(self) -> QuerySet[AttendanceMark]:
         corrections = AttendanceMark.objects.filter(
@@ -126,6 +128,11 @@ class SessionsAttended(Involvement[AttendanceMark]):
     def filter_by_record(self, rows: QuerySet[AttendanceMark], reading: Reading) -> QuerySet[AttendanceMark]:
         rank = Window(RowNumber(), partition_by=F("slot__session"), order_by=("-slot__day", "-pk"))
         return super().filter_by_record(rows, reading).alias(rank=rank).filter(rank=1)
+
+    def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[AttendanceMark]:
+        at_site = Q(registration__organisation__parent=organisation)
+        rows = self.get_rows().filter(Q(registration__organisation=organisation) | at_site)
+        return self.filter_readable(rows, user).annotate(day=F(self.start))
 
     def prepare(self, rows: QuerySet[AttendanceMark], reading: Reading) -> QuerySet[AttendanceMark]:
         attendees = Registration.objects.filter(

@@ -60,6 +60,8 @@ class Sittings(Involvement[Participant]):
     start = "meeting__starts_at"
     position = 30
     covers = ("governance.Presence.person",)
+    last_date_label = "Dernière présence en séance"
+    absence_label = "Aucune présence en séance"
 
     def get_rows(self) -> QuerySet[Participant]:
         # Somebody who was taken off the roll before the meeting did not miss it.
@@ -80,6 +82,12 @@ class Sittings(Involvement[Participant]):
         deputies = Mandate.objects.filter(organisation__in=keys, kind=Mandate.Kind.DEPUTY).values("person")
         presences = get_presences().filter(person__in=deputies, sat_for_id__in=keys)
         return rows.filter(is_convened | Q(pk__in=presences.values("participant")))
+
+    def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[Participant]:
+        """Count only a presence: neither an absence nor a proxy."""
+        came = Exists(Presence.objects.filter(participant=OuterRef("pk")))
+        rows = Participant.objects.of_held_meetings().filter(came, organisation=organisation)
+        return rows.annotate(day=TruncDate(self.start))
 
     def prepare(self, rows: Any, reading: Reading) -> QuerySet[Participant]:
         presences = Prefetch("presences", get_presences().select_related("person"))

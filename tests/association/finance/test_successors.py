@@ -85,7 +85,9 @@ def test_representative_of_the_successor_sees_the_account_and_no_other_does(hosp
 def test_screens_name_the_absorbed_body_and_count_its_sums_once(staff_client, hospital, clinic, invoice):
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     assert Account.of_ledger().for_organisation(hospital).owed == 0
-    for url in (OrganisationLink(hospital, ACCOUNTS).path, hospital.get_backoffice_url()):
+    statement_url = reverse("invoice:organisation_account", args=[clinic.pk])
+    assert statement_url in client.get(hospital.get_backoffice_url()).text
+    for url in (OrganisationLink(hospital, ACCOUNTS).path, statement_url):
         page = client.get(url, follow=True).text
         assert all(text in page for text in (str(clinic), invoice.number, euros(420), euros(35))), url
     url = reverse("invoice:envoyer", args=[invoice.pk])

@@ -95,7 +95,7 @@ def test_admitted_applicant_signs_by_link_and_becomes_member(anonymous_client, b
     assert "Signature enregistrée" in get_html(second_response)
     assert membership.signatures.count() == 2
     detail = get_html(backoffice_client.get(membership.get_backoffice_url()))
-    for expected in ("Candidature en ligne", "Liens de signature", "en ligne"):
+    for expected in ("Candidature en ligne", "Lien de signature", "Preuve (PDF)"):
         assert expected in detail, expected
 
 

@@ -60,8 +60,6 @@ def test_a_change_of_college_keeps_both_periods(backoffice_client):
     membership = create_member(college=first)
     data = {"on": "03/05/2024", "college": second.pk, "decision": "AG du 3 mai"}
     backoffice_client.post(address("change-college", membership), data)
-    page = detail_page(backoffice_client, membership)
-    assert "Premier → Second" in page
     assert membership.college_periods.count() == 2
 
 

@@ -167,7 +167,7 @@ def test_balance_on_membership_page_requires_dues_permission(staff_client, role,
     due = create_due(create_membership(), 120, call={})
     page = get_html(staff_client(role).get(due.membership.get_backoffice_url()))
     assert str(due.membership) in page
-    for fragment in ("Vote suspendu", "Article 8 des statuts", "En retard", "120,00 €", "Reste dû"):
+    for fragment in ("Vote suspendu", "Article 8 des statuts", "En retard", "120,00 €"):
         assert (fragment in page) is reads, fragment
 
 

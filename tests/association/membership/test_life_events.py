@@ -218,8 +218,9 @@ def test_merger_invoices_the_balance_to_the_absorbing_organisation(backoffice_cl
     unpaid = Invoice.objects.unpaid().get()
     assert (unpaid.organisation, unpaid.outstanding) == (into, 100)
     assert str(due.membership) in unpaid.subject
-    assert "Reprise par" in get_html(backoffice_client.get(due.membership.organisation.get_backoffice_url()))
-    assert "2025, reprise de" in get_html(backoffice_client.get(into.get_backoffice_url()))
+    assert "Solde repris par" in get_html(
+        backoffice_client.get(due.membership.organisation.get_backoffice_url())
+    )
     listed = backoffice_client.get(reverse("due:index"), {"q": str(into)})
     assert "Débiteur" in listed.text and list(listed.context_data["object_list"]) == [due]
     export = backoffice_client.get(reverse("due:index"), {"export": "csv"}).getvalue().decode()

@@ -49,9 +49,9 @@ def test_representative_is_designated_from_organisation_page(backoffice_client, 
     data = {"organisation": hospital.pk, "person": person.pk, "kind": "holder", "start_on": "01/04/2024",
             "decision": "Lettre du 20 mars 2024"}  # fmt: skip
     text = get_html(backoffice_client.post(url, data, follow=True))
-    for expected in ("Anne Martin", "Titulaire", "1er avril 2024", "Lettre du 20 mars 2024"):
+    for expected in ("Anne Martin", "titulaire", "1er avril 2024", "Lettre du 20 mars 2024"):
         assert expected in text, expected
-    assert "Organisations représentées" in detail_page(backoffice_client, person)
+    assert "Représentant titulaire" in detail_page(backoffice_client, person)
 
 
 def test_unusual_designation_shows_warning_and_needs_confirmation(backoffice_client, hospital):

@@ -87,10 +87,9 @@ def check_customers(drill: Drill) -> None:
         owed = {
             "the aged balance": balances.get(reference, Decimal()),
             "the memberships": parse_number(member["Reste dû"]),
+            "its account": _read_account(open_page(staff, url("invoice:organisation_account", pk))),
+            "its record": read_number(record, "Reste dû"),
         }
-        if balances.get(reference) or "Compte client" in record.text:
-            owed["its account"] = _read_account(record)
-            owed["its record"] = read_number(record, "Reste dû")
         # The link ends with the role of its reader.
         link = get_memory(drill).member_pages.get(pk)
         if link and (page := drill.visitor().get(link)).status == 200:
@@ -98,8 +97,8 @@ def check_customers(drill: Drill) -> None:
         compare_values(drill, Figure.OWED_BY_CUSTOMER, reference, owed)
 
 
-def _read_account(record: Page) -> Decimal:
-    state = read_text(record, rf"Compte client : (soldé|{NUMBER} € (?:à recevoir|de ))")
+def _read_account(statement: Page) -> Decimal:
+    state = read_text(statement, rf"Compte client : (soldé|{NUMBER} € (?:à recevoir|de ))")
     return parse_number(state.removesuffix(" à recevoir")) if state.endswith("à recevoir") else Decimal()
 
 
