@@ -12,7 +12,8 @@ To write from another screen:
 Past 5 MB of attachments, the heaviest become links that last a year, and their e-mails are confidential. The
 editor is Squire, because Draftail needs the admin's scripts and inline styles, which Mon espace has not.
 
-A letter received is a `Correspondence` too. Its file is never parsed or displayed, so the attachments inside
-an .eml or a .msg are not checked. An erasure deletes what was exchanged with that person alone, and does not
-read the files of other messages. « Tout exporter » leaves the files out.
+A note and a letter received are `Correspondence` rows too, each on one record (notes.py). The text of an .eml
+or a .msg is read once, when it is filed, and the attachments inside it are not checked. An erasure deletes
+what concerns that person alone and the originals of the e-mails that they sent; it does not read other
+files. « Tout exporter » leaves the files out.
 """

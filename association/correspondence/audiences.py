@@ -94,6 +94,10 @@ def register(audience: Audience) -> Audience:
     return audience
 
 
+def get_audiences() -> list[Audience]:
+    return list(_audiences.values())
+
+
 def get_audience(code: str) -> Audience:
     return _audiences[code]
 

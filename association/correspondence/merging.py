@@ -16,7 +16,7 @@ for label, table, column in (
             table,
             column,
             drop_duplicates(attrgetter("correspondence_id")),
-            singular="message ou courrier",
-            plural="messages et courriers",
+            singular="note, message ou courrier",
+            plural="notes, messages et courriers",
         ),
     )

@@ -1,9 +1,9 @@
-"""The « Personnes » screens, extended with « Écrire » and the letters received."""
+"""The « Personnes » screens, extended with « Écrire » and the note box."""
 
 from association.correspondence.entry_points import ListWriteView, RecordWriteView
-from association.correspondence.letter_views import LETTER_VIEWS
 from association.correspondence.mail_audiences import PEOPLE
-from association.people.backoffice.people import PersonViewSet
+from association.correspondence.note_views import NOTE_VIEWS, NoteBoxMixin
+from association.people.backoffice.people import PersonInspectView, PersonViewSet
 from association.people.models import Person
 
 
@@ -19,7 +19,12 @@ class WriteToPersonView(RecordWriteView):
         return record.preferred_email is not None
 
 
+class CorrespondentInspectView(NoteBoxMixin, PersonInspectView):
+    pass
+
+
 class CorrespondentViewSet(PersonViewSet):
+    inspect_view_class = CorrespondentInspectView
     write_view_class = WriteToPeopleView
     record_write_view_class = WriteToPersonView
-    extra_views = LETTER_VIEWS
+    extra_views = [*PersonViewSet.extra_views, *NOTE_VIEWS]

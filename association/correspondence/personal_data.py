@@ -1,4 +1,4 @@
-"""The personal data in messages and letters: its export, erasure and retention period."""
+"""The personal data in messages, letters and notes: its export, erasure and retention period."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from association.correspondence.models import Correspondence
-from cms.mail.plain_text import html_to_plain_text
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_table
@@ -17,14 +16,22 @@ from cms.privacy.table_policies import Erasure, declare_table
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
-TEXTS = ("subject", "body", "author_name", "reply_to", "copies")
+TEXTS = ("subject", "body", "note", "sender", "received_text", "author_name", "reply_to", "copies")
 TEST_LIFETIME = timedelta(days=7)
 
 
 def erase_correspondence(rows: QuerySet[Correspondence], subject: Subject) -> None:
-    """Delete what was exchanged with the person alone, with its files, and remove them from the rest."""
+    """Delete what concerns the person alone, with its files, and remove them from the rest.
+
+    An e-mail that they sent loses its original, in which nothing can be redacted.
+    """
     rows = Correspondence.objects.filter(pk__in=list(rows.values_list("pk", flat=True)))
-    Mentions(subject).redact_rows(rows, *TEXTS)
+    mentions = Mentions(subject)
+    for email in mentions.rows(rows, "sender"):
+        email.files.delete()
+    mentions.redact_rows(rows, *TEXTS)
+    for row in rows.all():
+        row.save(update_fields=["search_text"])
     if subject.user_id:
         rows.filter(author=subject.user_id).update(author=None, author_name="", reply_to="")
     if subject.person_id:
@@ -35,16 +42,17 @@ def erase_correspondence(rows: QuerySet[Correspondence], subject: Subject) -> No
 
 
 def find_expired(cutoff: datetime) -> QuerySet[Correspondence]:
-    """Return the rows stored before the cutoff, and the tests of more than a week ago."""
+    """Return the rows stored before the cutoff, except notes, and the tests of more than a week ago."""
     old_test = Q(kind=Correspondence.Kind.TEST, created_at__lt=timezone.now() - TEST_LIFETIME)
-    return Correspondence.objects.filter(Q(created_at__lt=cutoff) | old_test)
+    expired = Correspondence.objects.filter(Q(created_at__lt=cutoff) | old_test)
+    return expired.exclude(kind=Correspondence.Kind.NOTE)
 
 
 declare_table(
     "correspondence.Correspondence",
-    "Messages écrits par le réseau et courriers reçus, avec leurs pièces jointes",
+    "Notes de l’équipe, messages écrits par le réseau et courriers reçus, avec leurs pièces jointes",
     purpose="Suivre les échanges avec une personne ou une organisation",
-    retention="Trois ans",
+    retention="Trois ans ; pour une note, aussi longtemps que sa fiche",
     erasure=Erasure.ANONYMISE,
     person=("people",),
     account=("author",),
@@ -53,9 +61,10 @@ declare_table(
         "Date": "dated_on",
         "Type": "kind",
         "Objet": "subject",
-        "Texte": lambda row: html_to_plain_text(row.body),
+        "Expéditeur": "sender",
+        "Texte": lambda row: row.plain_text,
     },
-    reviewed_columns=("Objet", "Texte"),
+    reviewed_columns=("Objet", "Expéditeur", "Texte"),
     erase=erase_correspondence,
 )
 declare_retention(

@@ -1,4 +1,4 @@
-"""The pure rules of a message: its formatting, its copies, and which of its files become links."""
+"""The pure rules of a message: its formatting, its copies, its links and the words that find it."""
 
 import re
 from collections.abc import Sequence
@@ -6,8 +6,13 @@ from html import escape, unescape
 
 import nh3
 
+from cms.core.words import WORD_PATTERN, normalize_word, tokenize_text
+
 #: Encoding adds a third, and many mail servers refuse an e-mail of 10 MB.
 MAX_ATTACHED_BYTES = 5 * 1024 * 1024
+#: The length of a passage among the results of a search, and of what comes before its word, in characters.
+PASSAGE_LENGTH = 160
+PASSAGE_LEAD = 50
 #: The toolbar makes no table and no heading, but a pasted one stays readable.
 ALLOWED_TAGS = {
     *("p", "div", "br", "b", "strong", "i", "em", "u", "ul", "ol", "li", "a", "blockquote"),
@@ -58,3 +63,24 @@ def choose_linked_files(sizes: Sequence[int]) -> set[int]:
         if total > MAX_ATTACHED_BYTES:
             linked.add(position)
     return linked
+
+
+def build_search_text(*texts: str) -> str:
+    """Return the distinct words of some texts, without case or accents, each after a space."""
+    return "".join(f" {word}" for word in dict.fromkeys(tokenize_text(" ".join(texts))))
+
+
+def find_passage(text: str, terms: Sequence[str]) -> str:
+    """Return a line of a text around the first word that a search term begins, or else its first line."""
+    text = " ".join(text.split())
+    prefixes = tuple(terms)
+    matches = (word for word in WORD_PATTERN.finditer(text) if normalize_word(word[0]).startswith(prefixes))
+    position = next((match.start() for match in matches), 0)
+    start = 0
+    if position > PASSAGE_LEAD:
+        space = text.find(" ", position - PASSAGE_LEAD, position)
+        start = position if space < 0 else space + 1
+    end = start + PASSAGE_LENGTH
+    opening = "… " if start else ""
+    closing = "…" if end < len(text) else ""
+    return f"{opening}{text[start:end].rstrip()}{closing}"

@@ -232,7 +232,6 @@ MERGE_RELATIONS = (
         singular="contact",
         plural="contacts",
     ),
-    MergeRelation("organisations.OrganisationNote", "organisation", singular="note", plural="notes"),
     MergeRelation(
         "organisations.Partnership",
         "organisation",

@@ -52,18 +52,6 @@ declare_table(
     erase=erase_from_organisations,
     outlives_purge=True,
 )
-declare_table(
-    "organisations.OrganisationNote",
-    "Notes sur une organisation, écrites par la personne ou qui la citent",
-    purpose=PROCESSING_PURPOSE,
-    retention="Aussi longtemps que l’organisation est connue du réseau",
-    erasure=Erasure.ANONYMISE,
-    account=("author",),
-    texts=("text",),
-    export_columns={"Organisation": "organisation", "Date": "on", "Note": "text"},
-    reviewed_columns=("Note",),
-    is_staff_work=True,
-)
 declare_no_personal_data(
     "organisations",
     CancerActivity="a vocabulary",

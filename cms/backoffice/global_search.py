@@ -1,7 +1,8 @@
 """The search of the whole back office, reached from the sidebar and from the keyboard.
 
 It has no index. Each `RecordViewSet` that the user can read is searched as its own list would be, so the
-results are always current and never show more than the list does.
+results are always current and never show more than the list does. What has no list adds its own `Source`,
+by the hook `register_global_search_source`.
 """
 
 from __future__ import annotations
@@ -18,6 +19,7 @@ from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.text import capfirst
 from django.views.generic import TemplateView
+from wagtail import hooks
 from wagtail.admin.forms.search import SearchForm
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.viewsets import viewsets
@@ -199,6 +201,7 @@ def get_sources(request: HttpRequest) -> list[Source]:
         LinkSource("parametres", "Paramètres", "cog", 27, list(get_setting_links(request))),
         *get_content_sources(request),
         *get_record_sources(request),
+        *(build_source(request) for build_source in hooks.get_hooks("register_global_search_source")),
     ]
     return sorted(sources, key=lambda source: (source.order, fold_text(source.label)))
 

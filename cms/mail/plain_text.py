@@ -68,19 +68,19 @@ class _TextExtractor(HTMLParser):
         self.link_text += text
 
 
-def html_to_plain_text(html: str) -> str:
-    """Convert HTML to plain text wrapped at 76 characters. Each URL is unbroken, on a line of its own."""
+def html_to_plain_text(html: str, *, is_wrapped: bool = True) -> str:
+    """Convert HTML to plain text, by default wrapped at 76 characters. Each URL is on a line of its own."""
     parser = _TextExtractor()
     parser.feed(flatten_scripts(html))
     parser.close()
     paragraphs = []
     for block in parser.blocks:
         lines = [SPACES_PATTERN.sub(" ", line).strip(" ") for line in block.split("\n")]
-        lines = [
-            fill(line, MAX_LINE_LENGTH, break_long_words=False, break_on_hyphens=False)
-            for line in lines
-            if line
-        ]
+        lines = [line for line in lines if line]
+        if is_wrapped:
+            lines = [
+                fill(line, MAX_LINE_LENGTH, break_long_words=False, break_on_hyphens=False) for line in lines
+            ]
         if lines:
             paragraphs.append("\n".join(lines))
     return _join_paragraphs(paragraphs)

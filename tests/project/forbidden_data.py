@@ -64,7 +64,6 @@ MEMBERSHIP_MODELS = [
     members.FoundingText,
     members.Signature,
     organisations.Partnership,
-    organisations.OrganisationNote,
     members.Representative,
     members.ChangeProposal,
     User,

@@ -67,6 +67,10 @@ def get_first_row(model):
     return model._default_manager.order_by("pk").first()
 
 
+def get_note_pk():
+    return get_first_row(Organisation).correspondence.get(kind="note").pk
+
+
 def get_first_pk(model):
     return get_first_row(model).pk
 
@@ -182,10 +186,6 @@ VALUES = (
         ("/admin/doublons/<int:pk>/", "pk"): lambda: get_first_pk(PossibleDuplicate),
         ("/admin/doublons/fusions/", "pk"): lambda: get_first_pk(Merge),
         ("/admin/doublons/<slug:kind>/", "pk"): lambda: get_first_pk(Person),
-        ("/admin/organisation/note/", "pk"): lambda: (
-            get_first_row("organisations.OrganisationNote").organisation_id
-        ),
-        ("/admin/organisation/note/", "note"): lambda: get_first_pk("organisations.OrganisationNote"),
         ("/admin/membership/scan/", "pk"): lambda: Signature.objects.exclude(scan="").get().pk,
         ("/admin/membership/lien/", "pk"): lambda: OrganisationLink.get_queryset().earliest("pk").pk,
         ("/admin/membership/preuve/", "pk"): lambda: get_first_pk("membership.OnlineSignature"),
@@ -198,12 +198,10 @@ VALUES = (
         ),
         ("/suivre/stop/", "token"): lambda: UnfollowLink(get_first_row("knowledge.Follower")).token,
         ("/adherer/signer/", "token"): lambda: SignatureLink(get_first_row("membership.SigningLink")).token,
+        ("/admin/correspondance/<int:pk>/corriger/", "pk"): get_note_pk,
+        ("/admin/correspondance/<int:pk>/supprimer/", "pk"): get_note_pk,
         ("/admin/correspondance/", "pk"): lambda: get_first_pk("correspondence.Correspondence"),
         ("/admin/correspondance/", "file"): lambda: FileLink.get_queryset().get().pk,
-        ("/admin/person/courrier/", "letter"): lambda: get_first_row(Person).correspondence.get().pk,
-        ("/admin/organisation/courrier/", "letter"): lambda: (
-            get_first_row(Organisation).correspondence.get().pk
-        ),
         ("/piece-jointe/", "token"): lambda: FileLink(FileLink.get_queryset().get()).token,
         ("/admin/message/", "pk"): lambda: get_uncertain_message().pk,
         ("/boite-locale/", "uuid"): lambda: get_uncertain_message().uuid,

@@ -4,7 +4,7 @@ Example:
 
     @activities.register("note", "Dernière note", "Aucune note", "organisations.change_organisation")
     def get_note_dates(organisation_id):
-        return OrganisationNote.objects.filter(organisation=organisation_id).annotate(day=F("on"))
+        return Correspondence.objects.filter(organisations=organisation_id).annotate(day=F("dated_on"))
 """
 
 from __future__ import annotations
@@ -16,9 +16,9 @@ from typing import TYPE_CHECKING
 
 from django.db.models import F, OuterRef, QuerySet, Subquery
 
+from association.correspondence.models import Correspondence
 from association.membership.models import Membership
 from association.membership.services.messages import get_sent_messages
-from association.organisations.models import OrganisationNote
 from cms.core.modules import is_available
 
 if TYPE_CHECKING:
@@ -72,8 +72,10 @@ def get_activities(user: User) -> list[Activity]:
 
 
 @register("note", "Dernière note", "Aucune note", "organisations.change_organisation")
-def get_notes(organisation_id: OuterRef) -> QuerySet[OrganisationNote]:
-    return OrganisationNote.objects.filter(organisation=organisation_id).annotate(day=F("on"))
+def get_notes(organisation_id: OuterRef) -> QuerySet[Correspondence]:
+    return Correspondence.objects.filter(kind="note", organisations=organisation_id).annotate(
+        day=F("dated_on")
+    )
 
 
 register("email", "Dernier e-mail", "Aucun e-mail envoyé", "membership.change_membership")(get_sent_messages)

@@ -13,7 +13,7 @@ from django.utils.timezone import localdate
 from wagtail.permissions import policy_registry
 
 from association.correspondence.entry_points import ListWriteView, RecordWriteView
-from association.correspondence.letter_views import LETTER_VIEWS
+from association.correspondence.note_views import NOTE_VIEWS, NoteBoxMixin
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
 from association.membership.backoffice.membership_actions import RECORD_KEEPING_VIEWS, AddMemberView
 from association.membership.backoffice.memberships import (
@@ -62,7 +62,7 @@ def get_last_confirmation_date(organisation: Organisation) -> date | str:
     return localdate(moment) if moment else ""
 
 
-class MemberOrganisationInspectView(OrganisationInspectView):
+class MemberOrganisationInspectView(NoteBoxMixin, OrganisationInspectView):
     """The page of an organisation with its memberships. The actions apply to the latest one."""
 
     tracking_fields = [("Confirmée le", get_last_confirmation_date), *TRACKING_FIELDS]
@@ -160,7 +160,7 @@ class WriteToOrganisationView(RecordWriteView):
 class MemberOrganisationViewSet(OrganisationViewSet):
     write_view_class = WriteToOrganisationsView
     record_write_view_class = WriteToOrganisationView
-    extra_views = [*OrganisationViewSet.extra_views, *LETTER_VIEWS]
+    extra_views = [*OrganisationViewSet.extra_views, *NOTE_VIEWS]
     history_view_class = MemberHistoryView
     inspect_view_class = MemberOrganisationInspectView
     filterset_class = MemberOrganisationFilterSet

@@ -18,7 +18,6 @@ from association.custom_fields.lists import CustomColumnsMixin, TagView
 from association.involvements.backoffice import StoryMixin
 from association.organisations.backoffice.closures import ClosureView
 from association.organisations.backoffice.filters import OrganisationFilterSet
-from association.organisations.backoffice.notes import AddNoteView, DeleteNoteView
 from association.organisations.contact_details import CONTACT_DETAILS
 from association.organisations.forms import OrderYearMixin
 from association.organisations.models import Department, Organisation
@@ -315,10 +314,9 @@ class OrganisationViewSet(CustomColumnsMixin, RecordViewSet):
     add_label = "Ajouter une organisation"
     inspect_view_class = OrganisationInspectView
     filterset_class = OrganisationFilterSet
-    transitions = [AddNoteView, TagView, ClosureView]
+    transitions = [TagView, ClosureView]
     extra_views = [
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
-        ("note/<int:pk>/supprimer/<int:note>/", DeleteNoteView, "delete_note"),
     ]
     search_fields = ("search_text",)
     search_numbers = (

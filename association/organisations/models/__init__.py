@@ -1,7 +1,6 @@
 """The models for organisations, licences, partnerships, reference data and the network's territory."""
 
 from association.organisations.models.licences import TreatmentLicence
-from association.organisations.models.notes import OrganisationNote
 from association.organisations.models.organisations import Organisation, OrganisationContact
 from association.organisations.models.partnerships import Partnership
 from association.organisations.models.reference import (
@@ -23,7 +22,6 @@ __all__ = [
     "FinessCategory",
     "Organisation",
     "OrganisationContact",
-    "OrganisationNote",
     "OrganisationType",
     "Partnership",
     "Region",

@@ -18,6 +18,7 @@ from wagtail.admin.admin_url_finder import AdminURLFinder
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 
+from association.correspondence.models import Correspondence
 from association.people.accounts.middleware import ReauthenticationRequiredMixin
 from association.people.backoffice.fields import PersonField
 from association.privacy.models import ErasureRequest
@@ -86,10 +87,14 @@ def get_specific_model(record: Model) -> type[Model]:
 def format_record_link(record: Model, finder: AdminURLFinder) -> str:
     """Return a link to the record if the current user may open it, or else its primary key.
 
-    A row that has no page of its own, such as a note, also links to the record that it belongs to.
+    A row that has no page of its own, such as a contact, also links to the record that it belongs to.
     """
     if type(record) in detail_url_names and can_view_model(type(record)):
         return link_to_record(record)
+    if isinstance(record, Correspondence):
+        readable = Correspondence.objects.visible_to(finder.user)
+        if readable.filter(pk=record.pk).exists():
+            return link(str(record), record.get_backoffice_url())
     url = finder.get_edit_url(record) if is_available(get_specific_model(record)) else None
     if url:
         return link(record, url)

@@ -1,7 +1,6 @@
 """The invented organisations: coordination centres, professionals, patients, networks."""
 
 import csv
-from datetime import timedelta
 
 from django.utils import timezone
 
@@ -16,12 +15,6 @@ SOURCE = "Organisation inventée pour la démonstration"
 #: The phone number prefixes that ARCEP reserves for fiction, by zone.
 FICTION_PHONE_PREFIXES = {"05": "05 36 49", "04": "04 65 71"}
 ZONE_04 = {"11", "30", "34", "48", "66"}
-
-#: Dated notes: (days ago, text).
-NOTES = [
-    (150, "Visite sur place : présentation des référentiels régionaux à l’équipe."),
-    (12, "Appel de la direction, qui souhaite accueillir une formation du réseau."),
-]
 
 #: Partners: (name, type, town, kind, subject). The two authorities are real, so they get no contact details.
 PARTNERS = [
@@ -117,14 +110,6 @@ def create_partners():
             for organisation, (_, _, _, kind, subject) in zip(created, PARTNERS, strict=True)
         ]
     )
-
-
-def create_notes(author):
-    """Add the notes of a call and of a visit to a few fictitious members."""
-    for organisation in Organisation.objects.members().filter(source=SOURCE)[:8]:
-        for days_ago, text in NOTES:
-            on = timezone.localdate() - timedelta(days=days_ago)
-            organisation.dated_notes.create(on=on, text=text, author=author)
 
 
 class OrganisationBuilder:

@@ -2,9 +2,8 @@
 
 import re
 
-SOCIAL_SECURITY_NUMBER_PATTERN = re.compile(
-    r"(?<!\d)[1-478](?:[ .-]?\d){4}[ .-]?(?:2[AB]|\d\d)(?:[ .-]?\d){8}(?!\d)", re.IGNORECASE
-)
+from association.records.social_security import contains_nir
+
 OLD_DATE_PATTERN = re.compile(
     r"\b\d{1,2}[/.-]\d{1,2}[/.-](?:19\d\d|200[0-5]|[4-9]\d)\b|\b(?:19\d\d|200[0-5])-\d\d-\d\d\b"
 )
@@ -19,18 +18,6 @@ AGE_AND_SEX_PATTERN = re.compile(
     re.IGNORECASE,
 )
 BIRTH_MENTION_PATTERN = re.compile(r"\bn[ée]e? (?:le|en) \d", re.IGNORECASE)
-
-
-def contains_nir(text: str) -> bool:
-    """Return whether a text contains a French social security number (NIR) with a valid checksum.
-
-    The checksum is 97 − (n mod 97), where the Corsican codes 2A and 2B count as 19 and 18.
-    """
-    for candidate in SOCIAL_SECURITY_NUMBER_PATTERN.findall(text):
-        digits = re.sub(r"[ .-]", "", candidate.upper()).replace("2A", "19").replace("2B", "18")
-        if 97 - int(digits[:13]) % 97 == int(digits[13:]):
-            return True
-    return False
 
 
 def find_patient_identifier(text: str) -> str:

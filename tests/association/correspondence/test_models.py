@@ -2,6 +2,7 @@ import pytest
 
 from association.correspondence.models import Correspondence
 from cms.backoffice.roles import Role
+from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
 
@@ -18,3 +19,8 @@ def test_staff_read_the_messages_and_letters_that_their_role_allows_but_no_trial
         received,
     }
     assert list(Correspondence.objects.sent()) == [sent]
+
+
+def test_author_without_a_name_is_shown_by_address():
+    author = UserFactory.build(email="eva@reseau.invalid")
+    assert Correspondence(author=author).author_label == "eva@reseau.invalid"

@@ -51,3 +51,18 @@ def test_writer_loses_only_the_messages_that_they_signed():
 
     assert_stored(own, author=None, author_name="", reply_to="")
     assert_stored(mentioning, author=paul.pk)
+
+
+def test_name_leaves_notes_and_the_search_and_the_email_that_they_sent_loses_its_original():
+    note = store(kind="note", note=MENTION)
+    sent_by_them = store(kind="received", sender=MENTION, received_text=MENTION)
+    naming_them = store(kind="received", sender="Paul Merle", received_text=MENTION)
+    for email in (sent_by_them, naming_them):
+        store_files(correspondence=email, files=[AttachmentFile("a.eml", "message/rfc822", b"a")])
+
+    erase_rows(LABEL, Subject(names=NAMES))
+
+    assert_stored(note, note=REDACTED)
+    assert_stored(sent_by_them, sender=REDACTED, received_text=REDACTED)
+    assert not Correspondence.objects.matching("canari")
+    assert (sent_by_them.files.count(), naming_them.files.count()) == (0, 1)

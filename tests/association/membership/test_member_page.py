@@ -7,11 +7,11 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
+from association.correspondence.notes import add_note
 from association.custom_fields.models import CustomField
 from association.membership.backoffice.member_list import get_unpaid_amount
 from association.membership.mail_audiences import MEMBERS
 from association.membership.services import memberships
-from association.organisations.services.notes import add_note
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
@@ -72,7 +72,13 @@ def test_page_and_list_hide_what_the_role_may_not_view(staff_client):
     factories.create_representative(
         factories.create_person(email="anne@clinique.invalid"), membership.organisation
     )
-    add_note(organisation=membership.organisation, on=today(), text="Appel délicat", user=None)
+    add_note(
+        record=membership.organisation,
+        dated_on=today(),
+        text="Appel délicat",
+        is_confidential=True,
+        user=factories.UserFactory(),
+    )
     page = get_html(staff_client(Role.DIRECTORY_MANAGER).get(membership.get_backoffice_url()))
     assert "Actif" in page
     assert not [text for text in ("anne@", "délicat", "Signatures", "Reste dû") if text in page]
@@ -110,23 +116,6 @@ def test_list_owes_the_dues_taken_over_in_a_merger_and_the_other_invoices(backof
     assert owed == {absorbed.organisation: None, absorbing: Decimal("4699.90")}
 
 
-def test_note_is_added_once_and_deleted_only_from_its_organisation(backoffice_client):
-    organisation, other = OrganisationFactory.create_batch(2)
-    for _ in range(2):
-        data = {"on": "03/05/2024", "text": "Visite <annuelle>"}
-        response = backoffice_client.post(
-            reverse("organisation:note", args=[organisation.pk]), data, follow=True
-        )
-    assert "Visite &lt;annuelle&gt;" in get_html(response)
-    note = organisation.dated_notes.get()
-    for owner, remaining in ((other, 1), (organisation, 0), (organisation, 0)):
-        assert (
-            backoffice_client.post(reverse("organisation:delete_note", args=[owner.pk, note.pk])).status_code
-            == 302
-        )
-        assert organisation.dated_notes.count() == remaining
-
-
 def test_list_opens_on_present_members_under_a_bar_by_college(backoffice_client):
     public, private = (factories.CollegeFactory(short_name=name) for name in ("Public", "Privé"))
     for name, college in (("A", public), ("B", public), ("C", private)):
@@ -143,8 +132,20 @@ def test_list_opens_on_present_members_under_a_bar_by_college(backoffice_client)
 def test_list_filters_unpaid_dues_missing_holders_and_old_notes(backoffice_client):
     debtor = create_due(create_membership(), call={}).membership
     visited = make_member("Visitée", "anne@clinique.invalid")
-    add_note(organisation=visited.organisation, on=today(), text="Visite", user=None)
-    add_note(organisation=debtor.organisation, on=today() - timedelta(days=400), text="Appel", user=None)
+    add_note(
+        record=visited.organisation,
+        dated_on=today(),
+        text="Visite",
+        is_confidential=True,
+        user=factories.UserFactory(),
+    )
+    add_note(
+        record=debtor.organisation,
+        dated_on=today() - timedelta(days=400),
+        text="Appel",
+        is_confidential=True,
+        user=factories.UserFactory(),
+    )
     for query in ({"unpaid": "yes"}, {"no_holder": "yes"}, {"inactive": "note"}):
         assert list_names(backoffice_client, **query) == [str(debtor)]
 

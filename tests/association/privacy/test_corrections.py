@@ -6,7 +6,7 @@ from django.urls import reverse
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Site
 
-from association.organisations.models import OrganisationNote
+from association.correspondence.notes import add_note
 from association.privacy.services import requests
 from association.privacy.services.history_cleanup import clear_histories
 from association.privacy.services.remaining_mentions import find_remaining_mentions
@@ -107,18 +107,16 @@ def test_erasure_promises_an_email_only_to_somebody_with_an_address(site, staff_
 
 @pytest.mark.usefixtures("few_tables")
 def test_request_leads_to_a_note_then_says_that_it_is_settled(site, staff_client, search_only):
-    search_only("organisations.OrganisationNote")
+    search_only("correspondence.Correspondence")
     person = factories.create_person(first_name="", last_name="Quillebeuf")
     organisation = factories.OrganisationFactory()
-    note = OrganisationNote.objects.create(
-        organisation=organisation, on=factories.today(), text="Rappeler Mme Quillebeuf."
-    )
+    note = add_note(record=organisation, text="Rappeler Mme Quillebeuf.", user=factories.UserFactory())
     request = requests.receive_request(person=person, received_on=factories.today(), by=None)
     requests.grant_request(request=request, by=None)
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     url = reverse("erasurerequest:inspect", args=[request.pk])
     page = client.get(url).text
-    assert organisation.get_backoffice_url() in page
+    assert note.get_backoffice_url() in page
     assert "Réglé" not in page
     assert "plus rien trouvé" not in page
 

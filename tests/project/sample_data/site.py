@@ -25,7 +25,7 @@ from wagtail.models import (
     WorkflowTask,
 )
 
-from association.correspondence.letters import get_letter_permission
+from association.correspondence.access import get_read_permission
 from association.correspondence.models import Correspondence
 from association.correspondence.services import store_files
 from association.custom_fields.models import CustomField
@@ -234,7 +234,6 @@ def create_network():
         public=False,
     )
     member = factories.create_member(organisation, on=date(2024, 3, 15))
-    organisation.dated_notes.create(on=date(2024, 4, 2), text=f"{CANARY} appel")
     signature = member.signatures.first()
     signature.scan.save("signature.pdf", ContentFile(b"%PDF-1.4 " + CANARY.encode()))
     factories.create_candidate(
@@ -282,13 +281,20 @@ def create_correspondence():
 
 
 def create_letters():
-    """File a letter on the first person and on the first organisation."""
+    """File a confidential e-mail and write a note on the first person and on the first organisation."""
     for model in (Person, organisations.Organisation):
         record = model.objects.earliest("pk")
         record.correspondence.create(
             kind=Correspondence.Kind.RECEIVED,
             subject=f"{CANARY} courrier",
-            read_permission=get_letter_permission(record),
+            sender=f"{CANARY} expéditeur",
+            received_text=f"{CANARY} texte reçu",
+            read_permission=get_read_permission(record, is_confidential=True),
+        )
+        record.correspondence.create(
+            kind=Correspondence.Kind.NOTE,
+            note=f"{CANARY} appel",
+            read_permission=get_read_permission(record, is_confidential=False),
         )
 
 

@@ -256,16 +256,17 @@ def sent_messages(bounds):
 
 @case("correspondence.messages", months=36)
 def correspondence(bounds):
-    expired, test, kept = (
+    expired, test, kept, note = (
         create_row("correspondence.Correspondence", kind=kind, created_at=created_at)
         for kind, created_at in (
             ("sent", bounds.expired_at),
             ("test", bounds.kept_at),
             ("sent", bounds.kept_at),
+            ("note", bounds.expired_at),
         )
     )
     file = create_row("outbox.Attachment", related_record=f"correspondence.correspondence:{expired.pk}")
-    return Case([expired, test], [kept], also_deleted=[file])
+    return Case([expired, test], [kept, note], also_deleted=[file])
 
 
 @case("jobs.task_results", months=1)

@@ -63,20 +63,20 @@ def test_secret_and_derived_columns_are_left_out(read, subject):
 
 
 def test_text_that_the_person_wrote_at_work_or_that_names_them_is_not_disclosed(read, subject, user, today):
-    create_row("organisations.OrganisationNote", author=user, text="Directeur en conflit")
+    create_row("correspondence.Correspondence", kind="note", author=user, note="Directeur en conflit")
     create_row("organisations.Organisation", notes=MENTION)
     create_row("quality.Complaint", details=MENTION)
 
-    assert read(subject, "organisations.OrganisationNote") == [{"Date": today}]
+    assert read(replace(subject, was_staff=True), "correspondence.Correspondence") == [{"Date": today}]
     assert read(subject, "organisations.Organisation") == [ONLY_A_MENTION]
     assert read(subject, "quality.Complaint") == [ONLY_A_MENTION]
 
 
 def test_reviewed_column_is_only_in_the_export_that_staff_send(read, subject, signed_in_subject, person):
-    create_row("correspondence.Correspondence", subject="Votre dossier").people.add(person)
+    create_row("correspondence.Correspondence", kind="note", note="Votre dossier").people.add(person)
 
     subjects = [
-        read(reader, "correspondence.Correspondence")[0]["Objet"] for reader in (subject, signed_in_subject)
+        read(reader, "correspondence.Correspondence")[0]["Texte"] for reader in (subject, signed_in_subject)
     ]
 
     assert subjects == ["Votre dossier", export.ON_REQUEST_MESSAGE]

@@ -42,7 +42,7 @@ def test_name_leaves_histories_emails_and_redirects_and_current_texts_are_report
     entries = [log_note(colleague, text) for text in (MENTION, "Au 06.11.22.33.44")]
     message = create_row("outbox.Message", text=MENTION)
     redirect = create_row("wagtailredirects.Redirect", old_path="/zoe-canari")
-    note = create_row("organisations.OrganisationNote", text=MENTION)
+    note = create_row("correspondence.Correspondence", kind="note", note=MENTION)
     unrelated = [log_note(colleague, "Voir Mme Canari"), create_row("wagtailredirects.Redirect")]
 
     with assert_unchanged(colleague, note, *unrelated), record_effects() as effects:

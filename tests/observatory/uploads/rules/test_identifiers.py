@@ -2,7 +2,8 @@
 
 import pytest
 
-from observatory.uploads.rules.identifiers import contains_nir, find_patient_identifier
+from association.records.social_security import contains_nir
+from observatory.uploads.rules.identifiers import find_patient_identifier
 
 
 def test_social_security_number_is_detected_by_its_checksum():

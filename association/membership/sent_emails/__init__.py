@@ -1,0 +1,1 @@
+"""The e-mails that the outbox sent to a record. Those of a member include its representatives'."""
