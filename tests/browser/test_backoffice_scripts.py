@@ -33,22 +33,23 @@ def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(
 ):
     page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR, unfolded=False)
     page.goto(records["member"].get_backoffice_url())
-    summary, dues = (page.get_by_role("heading", name=name) for name in ("Identité", "Cotisations"))
-    expect(dues).to_be_hidden()
+    summary = page.get_by_text("Qui appeler")
+    identity = page.get_by_role("heading", name="Identité")
+    expect(identity).to_be_hidden()
     placeholders = page.locator("[data-deferred-tab]")
     assert placeholders.count() > 0
     page.pdf()
     assert placeholders.count() == 0, "printing loads every tab"
     page.reload()
     page.get_by_role("tab", name="Résumé").press("ArrowRight")
-    expect(page.get_by_role("tab", name="Représentants")).to_be_focused()
+    expect(page.get_by_role("tab", name="En cours")).to_be_focused()
     expect(summary).to_be_hidden()
 
-    page.get_by_role("tab", name="Cotisations").click()
-    page.wait_for_url("**/*#onglet-cotisations-et-factures")
+    page.get_by_role("tab", name="Fiche").click()
+    page.wait_for_url("**/*#onglet-fiche")
     page.reload()
     expect(placeholders).to_have_count(0)
-    expect(dues).to_be_visible()
+    expect(identity).to_be_visible()
     expect(summary).to_be_hidden()
     assert_accessible(page, fits=True)
     page.emulate_media(media="print")
@@ -65,7 +66,7 @@ def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(
 def test_detail_page_shows_everything_without_javascript(open_page_as_role, records):
     page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR, javascript=False)
     page.goto(records["member"].get_backoffice_url())
-    expect(page.get_by_role("heading", name="Cotisations")).to_be_visible()
+    expect(page.get_by_role("heading", name="Identité")).to_be_visible()
     expect(page.get_by_role("link", name="Suspendre")).to_be_visible()
     expect(page.get_by_role("tablist")).to_be_hidden()
 
