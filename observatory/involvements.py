@@ -8,13 +8,14 @@ from django.utils.html import format_html
 
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
+from association.involvements.year import Year, YearFacts
 from association.organisations.models import Organisation
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import french_date
 from observatory.indicators.rules import format_value
-from observatory.models import Alert, EditionDelivery, IndicatorValue, Lesson, Submission
+from observatory.models import Alert, EditionDelivery, IndicatorValue, Lesson, MeetingCount, Submission
 from observatory.tones import get_submission_tone, get_task_tone
 
 #: What precedes the primary key of a 3C in `Alert.scope`.
@@ -62,6 +63,27 @@ class ActivityAlerts(Involvement[Alert]):
 
 
 @register
+class BoardActivity(Involvement[MeetingCount]):
+    """The counted meetings. They would fill a thread, so only the yearly statement tells them."""
+
+    code = "board_activity"
+    label = "Séances de RCP"
+    model = MeetingCount
+    permissions = ("observatory.view_extract",)
+    topic = Topic.CARE
+    organisation = ("board__organisation",)
+    related = ("board",)
+
+    def describe(self, row: MeetingCount, reading: Reading) -> Sentence:
+        return Sentence(str(row))
+
+    def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
+        from observatory import year_facts
+
+        return year_facts.get_board_facts(year)
+
+
+@register
 class Submissions(Involvement[Submission]):
     """One that was never sent is dated by the opening of its collection."""
 
@@ -97,6 +119,11 @@ class Submissions(Involvement[Submission]):
             text = format_html("{} : {}", collection, row.get_state_display().lower())
             items.append(add_parties(text, reading, row.organisation))
         return items
+
+    def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
+        from observatory import year_facts
+
+        return year_facts.get_submission_steps(year)
 
 
 @register

@@ -28,7 +28,7 @@ def register_viewsets():
 
 @hooks.register("get_network_signatory")
 def get_first_signatory() -> str:
-    """Return the name and office to print on a membership certificate, the president's first, or ""."""
+    """Return the name and office to print on a member's statement, the president's first, or ""."""
     return str(next(iter(get_signatories().values()), ""))
 
 

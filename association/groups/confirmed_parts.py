@@ -1,19 +1,11 @@
-"""The group members that an organisation confirms once a year, and the meetings that they attended."""
+"""The group members that an organisation confirms once a year."""
 
 from __future__ import annotations
 
-from datetime import date
 from typing import TYPE_CHECKING
 
-from django.db.models import Count, Q
-
-from association.groups.models import GroupMeeting, GroupRole, Invitee
-from association.membership.confirmations.confirmed_parts import (
-    ParticipationPart,
-    register_confirmed_part,
-    register_participation,
-)
-from cms.core.french import format_count
+from association.groups.models import GroupRole
+from association.membership.confirmations.confirmed_parts import register_confirmed_part
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -34,22 +26,4 @@ def describe_group_members(organisation: Organisation) -> list[str]:
     ]
 
 
-def describe_attendance(organisation: Organisation, since: date) -> list[str]:
-    """Describe in French, by group, the meetings that people of an organisation or its sites attended."""
-    present = Invitee.objects.filter(
-        Q(organisation=organisation) | Q(organisation__parent=organisation),
-        presence__in=Invitee.Presence.present(),
-        meeting__state=GroupMeeting.State.HELD,
-        meeting__starts_at__date__gte=since,
-    )
-    totals = present.values_list("meeting__group__name").annotate(
-        meeting_count=Count("meeting", distinct=True), person_count=Count("person", distinct=True)
-    )
-    return [
-        f"{name} : {format_count(meeting_count, 'réunion')}, {format_count(person_count, 'participant')}"
-        for name, meeting_count, person_count in totals.order_by("meeting__group__name")
-    ]
-
-
-register_participation(ParticipationPart("Groupes de travail", describe_attendance))
 register_confirmed_part("Experts représentant l’organisation dans les groupes")(describe_group_members)

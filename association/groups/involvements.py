@@ -10,11 +10,13 @@ from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.text import Truncator, capfirst
 
+from association.groups import year_facts
 from association.groups.models import Action as ActionItem
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
 from association.groups.permissions import MEETING_DETAILS_PERMISSIONS
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import describe_period, offer_transitions
+from association.involvements.year import Year, YearFacts
 from association.people.models import Affiliation
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import ends_after_q, today
@@ -123,6 +125,9 @@ class GroupRoles(Involvement[GroupRole]):
             return []
         return [Action("Ajouter à un groupe", reverse("grouprole:add", query={"person": reading.record.pk}))]
 
+    def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
+        return year_facts.get_role_facts(year)
+
 
 def _describe_role(row: Any, reading: Reading) -> str:
     role = row.get_role_display()
@@ -185,6 +190,9 @@ class GroupMeetingsAttended(Involvement[Invitee]):
             text = format_html("{} ({})", text, link_to_record(row.organisation))
         status = status_tag(row.get_presence_display(), Tone.SUCCESS)
         return Sentence(text, details=[row.meeting.title], status=status)
+
+    def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
+        return year_facts.get_meeting_facts(year, self.get_rows())
 
 
 @register

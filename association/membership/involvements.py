@@ -11,6 +11,8 @@ from django.utils.html import format_html
 
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.transitions import get_transition_actions
+from association.involvements.year import Year, YearFacts
+from association.membership import year_facts
 from association.membership.backoffice.requirements import (
     annotate_missing_signatures,
     get_missing_requirements,
@@ -75,6 +77,9 @@ class Memberships(MembershipInvolvement[Membership]):
             url = reverse("membership:page_link", args=[row.organisation_id])
             actions.append(Action("Envoyer le lien de sa page", url))
         return Sentence(text, details, status, actions)
+
+    def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
+        return year_facts.get_membership_facts(year)
 
 
 @register

@@ -6,9 +6,11 @@ from typing import TYPE_CHECKING
 
 from django.db.models import Q, QuerySet
 
+from association.membership.document_kinds import YEAR_STATEMENT
 from association.membership.models import ChangeProposal
 from association.organisations.personal_data import PROCESSING_PURPOSE
 from cms.core.dated import ends_after_q, today
+from cms.documents.models import IssuedDocument
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
 
@@ -141,4 +143,11 @@ declare_retention(
         Q(state=ChangeProposal.State.DECLINED, decided_at__lt=cutoff)
         | Q(state=ChangeProposal.State.WITHDRAWN, proposed_at__lt=cutoff)
     ),
+)
+declare_retention(
+    "membership.year_statements",
+    "Relevés « Votre année avec le réseau »",
+    months=60,
+    basis="Durée utile pour vérifier un relevé remis à l’autorité de santé",
+    find_expired=lambda cutoff: IssuedDocument.objects.filter(kind=YEAR_STATEMENT.code, issued_on__lt=cutoff),
 )

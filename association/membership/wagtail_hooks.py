@@ -26,6 +26,7 @@ from association.membership.models import Due
 from association.membership.organisation_page.backoffice import get_references_request_urls
 from association.membership.organisation_page.services import get_calls_awaiting_order_number
 from association.membership.representatives.backoffice.representatives import representatives
+from association.membership.year_statement.backoffice import YearGridReport
 from association.organisations.backoffice import network_identity as network_identity
 from association.organisations.backoffice import vocabularies
 from association.organisations.backoffice.organisations import organisation_chooser
@@ -70,4 +71,5 @@ def get_uninvoiced_dues() -> list[UninvoicedDebt]:
 hooks.register("get_references_request_urls", get_references_request_urls)
 hooks.register("get_invoices_awaiting_order_number", get_calls_awaiting_order_number)
 reports.register(TerritoryReport, "adherents-par-college")
+reports.register(YearGridReport, "annee-des-adherents")
 reports.register(NonMemberFacilitiesReport, "autorises-non-adherents")

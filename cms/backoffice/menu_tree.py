@@ -133,6 +133,12 @@ MEMBERS = Section(
             "membership.view_membership",
             "nombre effectifs",
         ),
+        Screen(
+            "L’année des adhérents",
+            "members_year",
+            "membership.view_membership",
+            "votre année avec le réseau relevé attestation d’adhésion certificat justificatif ARS",
+        ),
         Screen("Établissements autorisés non adhérents", "members_uncovered", "membership.view_membership"),
         Screen("Collèges", "college:index", "membership.view_college"),
         Screen(
@@ -147,13 +153,6 @@ MEMBERS = Section(
             "membership:write",
             "membership.change_membership",
             "e-mail message à tous",
-            is_tab=False,
-        ),
-        Screen(
-            "Attestation d’adhésion",
-            "membership:certificate",
-            "membership.change_membership",
-            "certificat justificatif membre",
             is_tab=False,
         ),
         make_import_screen("memberships"),

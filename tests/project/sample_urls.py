@@ -187,6 +187,7 @@ VALUES = (
         ("/admin/doublons/fusions/", "pk"): lambda: get_first_pk(Merge),
         ("/admin/doublons/<slug:kind>/", "pk"): lambda: get_first_pk(Person),
         ("/admin/membership/scan/", "pk"): lambda: Signature.objects.exclude(scan="").get().pk,
+        ("/admin/membership/annee/", "pk"): lambda: Organisation.objects.members().earliest("pk").pk,
         ("/admin/membership/lien/", "pk"): lambda: OrganisationLink.get_queryset().earliest("pk").pk,
         ("/admin/membership/preuve/", "pk"): lambda: get_first_pk("membership.OnlineSignature"),
         ("/espace/organisation/signatures/", "pk"): lambda: get_first_pk("membership.OnlineSignature"),

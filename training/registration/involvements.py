@@ -16,6 +16,7 @@ from django.utils.html import format_html, format_html_join
 
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
+from association.involvements.year import Year, YearFacts
 from cms.backoffice.display import link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import format_count
@@ -158,3 +159,8 @@ class SessionsAttended(Involvement[AttendanceMark]):
         if user.has_perm(VIEW_REGISTRATIONS):
             return True
         return course.kind == Course.Kind.EVENT and user.has_perm(MANAGE_EVENTS)
+
+    def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
+        from training.registration import year_facts
+
+        return year_facts.get_training_facts(year, self.get_rows())

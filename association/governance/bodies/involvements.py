@@ -7,6 +7,7 @@ from django.db.models import Case, DateField, F, Q, QuerySet, When
 from django.db.models.functions import Cast
 from django.utils.html import format_html
 
+from association.governance import year_facts
 from association.governance.models import Mandate, Seat
 from association.involvements.registry import (
     Involvement,
@@ -18,6 +19,7 @@ from association.involvements.registry import (
     register,
 )
 from association.involvements.sentences import describe_period, offer_transitions
+from association.involvements.year import Year, YearFacts
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import ends_after_q, today
 from cms.core.french import format_count
@@ -77,6 +79,9 @@ class Mandates(Involvement[Mandate]):
             if not all(map(_is_office, in_body)):
                 items.append(format_html("{}{}", link_to_record(body), _count_seats(in_body, reading)))
         return items
+
+    def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
+        return year_facts.get_seat_facts(year, self.get_rows())
 
 
 def _describe_mandate(row: Mandate, reading: Reading) -> str:

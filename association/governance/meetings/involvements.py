@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 
+from association.governance import year_facts
 from association.governance.models import Approval, Body, Mandate, Meeting, Participant, Presence
 from association.involvements.registry import (
     Involvement,
@@ -19,6 +20,7 @@ from association.involvements.registry import (
     declare_no_involvement,
     register,
 )
+from association.involvements.year import Year, YearFacts
 from association.meetings.models import DatePollInvitee
 from association.people.models import User
 from cms.backoffice.display import Tone, link_to_record, status_tag
@@ -104,6 +106,9 @@ class Sittings(Involvement[Participant]):
         if row.was_present and not has_sat(row, reading):
             status = status_tag("Remplacement", Tone.INFO)
         return Sentence(text, details=_describe_attendees(row, reading), status=status)
+
+    def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
+        return year_facts.get_sitting_facts(year, self.get_rows(), get_presences())
 
 
 def describe_meeting(meeting: Meeting) -> str:

@@ -13,7 +13,6 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button
 
 from association.custom_fields.lists import CustomColumnsMixin
-from association.membership.backoffice.certificate import CertificateView
 from association.membership.backoffice.filters import MembershipFilterSet
 from association.membership.backoffice.member_list import (
     REPRESENTATIVE_COLUMNS,
@@ -44,6 +43,7 @@ from association.membership.models import (
 from association.membership.organisation_page.backoffice import SendPageLinkView
 from association.membership.rules.lifecycle import Status
 from association.membership.services import deletion
+from association.membership.year_statement.backoffice import FormerCertificateView, YearStatementView
 from cms.backoffice import detail_buttons
 from cms.backoffice.display import StatusColumn, tone_by
 from cms.backoffice.filters import get_as_of_date
@@ -208,7 +208,8 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
     extra_views = [
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
         ("accueillir/<int:pk>/", WelcomeView, "welcome"),
-        ("attestation/", CertificateView, "certificate"),
+        ("annee/<int:pk>/", YearStatementView, "year"),
+        ("attestation/", FormerCertificateView, "certificate"),
         ("lien/<int:pk>/", SendPageLinkView, "page_link"),
     ]
     form_fields = []

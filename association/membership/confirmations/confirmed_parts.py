@@ -11,12 +11,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from association.membership.representatives.models import Representative
 from association.records.names import normalize_for_search
-from cms.core.dated import today
 from cms.core.modules import is_available
 
 if TYPE_CHECKING:
@@ -74,38 +72,6 @@ def mark_parts_confirmed(organisation: Organisation) -> None:
     for part in _get_parts():
         if part.confirmed:
             part.confirmed(organisation)
-
-
-@dataclass(frozen=True)
-class ParticipationPart:
-    """One section of what a member took part in.
-
-    Attributes:
-        lines: Given the organisation and the first day, it returns the texts to show.
-        is_training: Whether the organisation's training contacts see it too.
-    """
-
-    heading: str
-    lines: Callable[[Organisation, date], list[str]]
-    is_training: bool = False
-
-
-_participation_parts: list[ParticipationPart] = []
-PARTICIPATION_PERIOD = timedelta(days=365)
-
-
-def register_participation(part: ParticipationPart) -> None:
-    _participation_parts.append(part)
-
-
-def get_participation(organisation: Organisation, training_only: bool = False) -> list[tuple[str, list[str]]]:
-    """Return (heading, lines) for what an organisation and its sites took part in during the last year."""
-    since = today() - PARTICIPATION_PERIOD
-    parts = [part for part in _participation_parts if is_available(part.lines)]
-    if training_only:
-        parts = [part for part in parts if part.is_training]
-    sections = [(part.heading, part.lines(organisation, since)) for part in parts]
-    return [(heading, lines) for heading, lines in sections if lines]
 
 
 @register_confirmed_part("Représentant titulaire")

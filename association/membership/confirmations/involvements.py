@@ -10,6 +10,8 @@ from django.utils.text import capfirst
 
 from association.involvements.registry import Line, Reading, Sentence, register
 from association.involvements.transitions import get_transition_actions
+from association.involvements.year import Year, YearFacts
+from association.membership import year_facts
 from association.membership.involvements import MembershipInvolvement
 from association.membership.models import ChangeProposal, Confirmation
 from cms.backoffice.display import link_to_record, status_tag
@@ -96,3 +98,6 @@ class Confirmations(MembershipInvolvement[Confirmation]):
         if reading.is_person:
             return format_html("{}, pour {}", name, link_to_record(confirmation.organisation))
         return name
+
+    def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
+        return year_facts.get_confirmation_steps(year, self.get_rows().filter(self.get_current_filter()))

@@ -12,6 +12,8 @@ from association.finance.involvements import VIEW_PERMISSION, describe_absorbed,
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.transitions import get_transition_actions
+from association.involvements.year import Year, YearFacts
+from association.membership import year_facts
 from association.membership.models import Due
 from cms.backoffice.display import link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
@@ -64,6 +66,10 @@ class UncalledDues(DueInvolvement):
 
     def prepare(self, rows: QuerySet[Due], reading: Reading) -> QuerySet[Due]:
         return rows.uncalled().select_related("membership__organisation")  # type: ignore[attr-defined]
+
+    def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
+        """Answer for all the dues, since whoever may read any of them reads this involvement."""
+        return year_facts.get_dues_facts(year)
 
 
 @register

@@ -5,10 +5,10 @@ from __future__ import annotations
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.utils.functional import cached_property
-from django.views.generic import TemplateView, View
+from django.views.generic import RedirectView, TemplateView, View
 
-from association.membership import documents
 from association.membership.confirmations.proposal_fields import (
     format_proposal_value,
     get_proposal_field_label,
@@ -20,7 +20,6 @@ from association.membership.organisation_page.overview import OverviewMixin
 from association.membership.organisation_page.services import Access
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
-from association.membership.services.certificates import issue_certificate
 from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
 from association.people.models import Affiliation, Person
@@ -86,6 +85,8 @@ class OrganisationView(OrganisationPage, OverviewMixin, EditLockMixin, TemplateV
         return self.person
 
     def post(self, request: HttpRequest, pk: int) -> HttpResponse:
+        if "releve" in request.GET:
+            return self.download_statement()
         if not self.takes_order_number:
             raise Http404
         return self.save_order_number()
@@ -101,7 +102,6 @@ class OrganisationView(OrganisationPage, OverviewMixin, EditLockMixin, TemplateV
         return super().get_context_data(**kwargs) | {
             "page_title": str(organisation),
             "represents_parent": represented.filter(pk=organisation.parent_id).exists(),
-            "has_certificate": represented.members().filter(pk=organisation.pk).exists(),
             "contacts": organisation.contacts.all(),
             "sites": organisation.sites.filter(closed_on=None).order_by("search_text"),
             "membership": self.membership(),
@@ -155,16 +155,11 @@ class SignatureProofView(PersonalAreaMixin, View):
         )
 
 
-class CertificateView(PersonalAreaMixin, View):
-    """The membership certificate of a member that the user represents."""
+class FormerCertificateView(OrganisationPage, RedirectView):
+    """A redirect to the yearly statement, which has replaced the membership certificate."""
 
-    needs_person = True
-
-    def post(self, request, pk):
-        organisation = get_object_or_404(Organisation.objects.represented_by(request.user).members(), pk=pk)
-        return generated_file_response(
-            issue_certificate(organisation=organisation), documents.CERTIFICATE_FILENAME
-        )
+    def get_redirect_url(self, pk: int) -> str:
+        return reverse("espace_organisation_detail", args=[self.organisation.pk], fragment="annee")
 
 
 class OrganisationPeopleView(OrganisationPage, TemplateView):

@@ -8,6 +8,8 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from association.involvements.registry import Action, Line, Reading, Sentence, register
+from association.involvements.year import Year, YearFacts
+from association.membership import year_facts
 from association.membership.involvements import CHANGE_PERMISSION, MembershipInvolvement
 from association.membership.joining.rules.campaigns import CampaignState
 from association.membership.models import Application, Signature, SigningLink
@@ -116,3 +118,6 @@ class SigningLinks(MembershipInvolvement[SigningLink]):
         if reading.is_person:
             return format_html("{}, pour {}", subject, link_to_record(link.membership.organisation))
         return subject
+
+    def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
+        return year_facts.get_signature_steps(year, self.get_rows().filter(self.get_current_filter()))

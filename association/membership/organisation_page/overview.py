@@ -1,10 +1,11 @@
-"""What « Mon organisation » and the page of a personal link share: invoices, order number, participation."""
+"""What « Mon organisation » and the page of a personal link share: invoices, order number, statement."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
 from django.contrib import messages
+from django.core.exceptions import PermissionDenied
 from django.db.models import prefetch_related_objects
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
@@ -14,11 +15,14 @@ from association.finance.customer_accounts import Account
 from association.finance.links import InvoiceLink
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.services.chorus_pro import get_corrected_since_rejection
-from association.membership.confirmations.confirmed_parts import get_participation
 from association.membership.organisation_page import services
 from association.membership.organisation_page.forms import InvoiceReferencesForm, OrderNumberForm
+from association.membership.year_statement import statements
+from association.membership.year_statement.documents import get_filename
+from association.membership.year_statement.services import get_reader_statement, issue_statement
 from association.organisations.models import Organisation
 from association.people.models import Person
+from cms.backoffice.private_files import generated_file_response
 from cms.core.cleaners import normalize_line
 from cms.core.errors import BusinessRuleError
 from cms.core.modules import Module, is_enabled
@@ -33,7 +37,7 @@ MAX_SETTLED_INVOICES_SHOWN = 30
 
 
 class OverviewMixin(ViewBase):
-    """Give a page about an organisation its invoices and participation, and take its order number."""
+    """Give a page about an organisation its invoices and yearly statement, and take its order number."""
 
     #: The Organisation, the Person or the address that reads, and their Access. Each may be a property.
     organisation: Any
@@ -49,18 +53,39 @@ class OverviewMixin(ViewBase):
         return self.shows_invoices and self.organisation.memberships.open().exists()
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        context: dict[str, Any] = {"access": self.access, "account": None, "participation": None}
+        context: dict[str, Any] = {"access": self.access, "account": None, "statement": None}
         if self.shows_invoices:
             context["account"] = self.get_account()
-        if self.access.sees_training:
-            training_only = not self.access.keeps_record
-            context["participation"] = get_participation(self.organisation, training_only)
+        # The form of corrections takes the whole page.
+        if self.access.sees_training and self.statement_years and not kwargs.get("correcting"):
+            statement = self.get_statement()
+            context["statement"] = statement
+            context["years"] = self.statement_years
+            context["statement_url"] = f"{self.request.path}?releve&annee={statement.year.number}"
         context["order_form"] = self.get_order_form() if self.takes_order_number else None
         context["expects_order_number"] = self.expects_order_number()
         context |= kwargs
         if context["order_form"]:
             context |= self.get_invoice_forms_context(context["order_form"], kwargs.get("refused_form"))
         return super().get_context_data(**context)
+
+    @cached_property
+    def statement_years(self) -> list[int]:
+        return statements.get_years(self.organisation)
+
+    def get_statement(self) -> statements.Statement:
+        year = statements.choose_year(self.request.GET.get("annee"), self.statement_years)
+        return get_reader_statement(self.organisation, year, self.reader, self.access)
+
+    def download_statement(self) -> HttpResponse:
+        if not self.access.sees_year:
+            raise PermissionDenied
+        if not self.statement_years:
+            messages.error(self.request, "Ce relevé n’est pas disponible. Contactez le réseau.")
+            return redirect(self.request.path)
+        statement = self.get_statement()
+        document = issue_statement(statement=statement)
+        return generated_file_response(document.read(), get_filename(statement.year.number))
 
     def get_account(self) -> dict[str, object]:
         """Return what is owed, and each invoice with the path of its own page."""

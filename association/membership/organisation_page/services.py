@@ -52,6 +52,11 @@ class Access:
     sees_invoices: bool
     sees_training: bool
 
+    @property
+    def sees_year(self) -> bool:
+        """Whether they see the whole yearly statement, which has a part of each of the others."""
+        return self.keeps_record and self.sees_invoices and self.sees_training
+
 
 def get_access(organisation: Organisation, reader: Person | str | None) -> Access:
     """Return what a person, or the owner of an e-mail address, sees of an organisation."""

@@ -55,7 +55,7 @@ class RemarksForm(forms.Form):
 
 class RequestOrganisationLinkView(RequestLinkView):
     title = "La page de votre organisation"
-    lead = "Recevez par e-mail le lien personnel qui ouvre ses contacts, ses factures et sa participation."
+    lead = "Recevez par e-mail le lien personnel qui ouvre ses contacts, ses factures et son relevé annuel."
     sent_message = (
         "Si cette adresse est celle d’un représentant ou d’un contact d’un adhérent, le lien vient de lui "
         "être envoyé."
@@ -141,6 +141,8 @@ class OrganisationPageView(PersonalLinkMixin, OverviewMixin, EditLockMixin, Temp
         }
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if "releve" in request.GET:
+            return self.download_statement()
         if "order" in request.POST and self.takes_order_number:
             return self.save_order_number()
         if "order" in request.POST or not self.access.keeps_record:

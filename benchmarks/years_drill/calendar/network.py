@@ -186,8 +186,9 @@ def visit_espace(drill: Drill) -> None:
     represented = Organisation.objects.represented_by(User.objects.get(email=representative.email))
     member = choose(drill, represented.members().order_by("pk"), "represented member")
     page = representative.get(url("espace_organisation_detail", member))
-    certificate = representative.download(page, "attestation")
-    note_copy(drill, "certificate of membership", url("organisation:inspect", member), certificate.content)
+    statement = representative.download(page, "Télécharger le relevé")
+    record = f"{url('organisation:inspect', member)}?sujet=adhesion"
+    note_copy(drill, "yearly statement", record, statement.content)
     invoices = url("espace_invoices")
     for _, link in representative.get(invoices).links:
         if link.startswith(invoices) and link != invoices:

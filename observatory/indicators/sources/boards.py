@@ -1,7 +1,7 @@
 """Tumour board figures. Yearly totals come from meeting dates, never from sums of fortnights."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterable
 from datetime import date
 from decimal import Decimal
 from typing import Any, NamedTuple, cast
@@ -246,6 +246,42 @@ def get_coverage_by_centre(year: ReportingYear) -> dict[int | None, Coverage]:
     for state in year.cached(count_fortnights):
         by_centre[state.centre_id].append(state)
     return {centre: _describe_coverage(year, states) for centre, states in by_centre.items()}
+
+
+class FacilityActivity(NamedTuple):
+    """The totals of some facilities' boards by name of figure, and the fortnights that they rest on."""
+
+    totals: dict[str, int | Ratio | None]
+    coverage: Coverage
+    received: int
+    expected: int
+
+
+def get_facility_activity(
+    year: ReportingYear, get_keys: Callable[[Organisation], Iterable[int]]
+) -> dict[int, FacilityActivity]:
+    """Return the activity of groups of facilities. A meeting counts for its board's facility of the time.
+
+    Args:
+        get_keys: Given a facility, it returns the keys of the groups that it belongs to.
+    """
+    fortnights = year.cached(count_fortnights)
+    states = defaultdict(list)
+    for state in fortnights:
+        for key in get_keys(state.facility):
+            states[key].append(state)
+    sums = {row["state"]: row for row in year.cached(_get_board_sums)}
+    activity = {}
+    for key, group in states.items():
+        rows = [sums[state] for state in group if state in sums]
+        deliveries = [is_received for state in group for is_received in fortnights[state]]
+        activity[key] = FacilityActivity(
+            totals={name: _compute_total(rows, name) for name in COUNT_FIELDS_BY_FIGURE},
+            coverage=_describe_coverage(year, group),
+            received=deliveries.count(True),
+            expected=len(deliveries),
+        )
+    return activity
 
 
 def compare_fortnights(

@@ -14,9 +14,6 @@ from association.finance.services.sending import resend_invoice
 from association.governance.meetings.services import convocation
 from association.governance.meetings.services.email_batches import send_emails
 from association.governance.meetings.services.meeting_emails import COPIED_KINDS, get_meeting_recipients
-from association.governance.models import Meeting
-from association.groups.models import GroupMeeting
-from association.membership.confirmations.confirmed_parts import get_participation
 from association.membership.confirmations.rules import hash_proposed_changes
 from association.membership.confirmations.services import confirmations, proposals
 from association.membership.dues.backoffice.dues_actions import ReissueCallView
@@ -84,24 +81,6 @@ def give(hospital, number, year=None):
 def get_personal_paths(message):
     """Return the first segment of each personal link of an e-mail."""
     return set(re.findall(r"https?://[^/\s]+/([\w-]+)/(?:[\w-]+/)*[\w.-]{20,}:", message.text + message.html))
-
-
-def test_participation_covers_a_year_and_a_training_contact_sees_none_of_the_meetings():
-    meeting = governance.create_assembly(colleges=["Hôpitaux"], per_college=1)
-    hospital = Organisation.objects.get()
-    meeting = governance.move_start_to_now(meeting)
-    governance.mark_present(meeting, "Hôpitaux 1")
-    Meeting.objects.update(state=Meeting.State.CLOSED)
-    person = hospital.representatives.get().person
-    held = factories.create_group_meeting(factories.create_working_group(name="Sein"))
-    GroupMeeting.objects.update(state=GroupMeeting.State.HELD)
-    held.invitees.create(person=person, organisation=hospital, role="member", presence="remote")
-    participation = dict(get_participation(hospital))
-    assert participation["Groupes de travail"] == ["Sein\u00a0: 1 réunion, 1 participant"]
-    assert participation["Instances"][0].endswith("présence")
-    assert get_participation(hospital, training_only=True) == []
-    advance_clock(held.starts_at + timedelta(days=366))
-    assert get_participation(hospital) == []
 
 
 def test_link_ends_with_the_role_and_never_opens_for_a_desk_or_a_candidate(hospital):
@@ -304,11 +283,14 @@ def test_page_shows_and_accepts_only_what_the_role_allows(client, due, hospital)
     for text, readers in (
         ("Léa Roux", {ASSISTANT, ACCOUNTS, TRAINING}),
         (invoice.number, {ASSISTANT, ACCOUNTS}),
-        ("Participation depuis un an", {ASSISTANT, TRAINING}),
+        ("présence à une formation", {ASSISTANT, TRAINING}),
+        ("Nous attestons", {ASSISTANT}),
         ("Signaler un changement", {ASSISTANT}),
         ("Transmettre les corrections", set()),
     ):
         assert {address for address, page in pages.items() if text in page} == readers, text
+    downloads = [client.post(f"{path}?releve").status_code for path in paths.values()]
+    assert downloads == [200, 403, 403]
     order = {"order": "oui", "year": due.year, "order_number": "EJ-7", "service_code": ""}
     assert client.post(paths[TRAINING], order).status_code == 403
     assert client.post(paths[ACCOUNTS], {"exact": "oui"}).status_code == 403

@@ -176,6 +176,7 @@ class CallAllView(DuesYearView):
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {
+            "year": self.year,
             "waiting": self.waiting,
             "ready": [row.due for row in self.ready_rows],
         }
@@ -267,10 +268,13 @@ class CallAllView(DuesYearView):
             only=data["dues"],
             due_on=data["due_on"],
             opening=data["opening"],
+            with_statements=data["with_statements"],
             user=self.request.user,
         )
         called = format_count(result.called_count, "cotisation appelée")
-        self.success_message = f"{called}. {describe_email_count(result.email_count)}. {result.errors}"
+        statements = " Les relevés de l’année suivront." if data["with_statements"] else ""
+        emails = describe_email_count(result.email_count)
+        self.success_message = f"{called}. {emails}.{statements} {result.errors}"
 
 
 class AskOrderNumbersView(DuesYearView):

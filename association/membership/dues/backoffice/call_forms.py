@@ -16,6 +16,7 @@ from association.finance.backoffice.seller import SellerDetailsForm
 from association.membership.dues.backoffice.dues_actions import DeadlineForm
 from association.membership.dues.services import dues
 from association.membership.models import College, Due, DuesRate
+from association.membership.year_statement.services import get_year_sent_with_call
 from cms.mail.openings import validate_opening
 from cms.site.pages.models import NetworkSettings
 
@@ -153,8 +154,16 @@ class CallForm(DeadlineForm):
         help_text="Facultatif. Dans l’e-mail, il suit « Bonjour… ». Il resservira aux prochains appels.",
     )
 
-    def __init__(self, *args: Any, waiting: list[Due], ready: list[Due], **kwargs: Any) -> None:
+    with_statements = forms.BooleanField(
+        required=False,
+        help_text="Chaque adhérent appelé reçoit son relevé en PDF, dans un e-mail à part, adressé à son "
+        "représentant et à ses correspondants. Un contact de facturation ne le reçoit pas.",
+    )
+
+    def __init__(self, *args: Any, year: int, waiting: list[Due], ready: list[Due], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        label = f"Envoyer aussi « Votre année avec le réseau » de {get_year_sent_with_call(year)}"
+        self.fields["with_statements"].label = label
         self.fields["dues"].choices = [(due.pk, str(due.membership)) for due in waiting]  # type: ignore[attr-defined]
         # A callable is not compared with what was displayed: the hash of the preview does that.
         self.fields["dues"].initial = lambda: [due.pk for due in ready]

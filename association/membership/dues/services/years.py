@@ -16,6 +16,7 @@ from association.finance.services.invoices import check_can_invoice
 from association.membership.dues.services import dues
 from association.membership.models import Due, DuesRate, Membership
 from association.membership.representatives.services import get_billing_addresses
+from association.membership.year_statement.services import get_year_sent_with_call, send_statements_later
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, apply_to_each
@@ -109,6 +110,7 @@ def call_all(
     only: Collection[int] | None = None,
     due_on: date | None = None,
     opening: str | None = None,
+    with_statements: bool = False,
     user: User | None = None,
 ) -> CallResult:
     """Call the dues of a year that are waiting for their call.
@@ -118,6 +120,7 @@ def call_all(
     Args:
         only: The primary keys of the dues to call. By default, all of them are.
         opening: The network's words in these e-mails and the later ones. None keeps the saved ones.
+        with_statements: The worker also sends « Votre année avec le réseau » to each member that is called.
 
     Raises:
         BusinessRuleError: No due was called. The message gives the reasons.
@@ -136,6 +139,9 @@ def call_all(
     called, errors = _apply_to_each(
         chosen, lambda due: dues.call_due(due=due, due_on=due_on, in_background=is_large, user=user)
     )
+    if with_statements:
+        members = {due.membership.organisation_id for due in called}
+        send_statements_later(organisations=members, year=get_year_sent_with_call(year))
     emailed = [due for due in called if due.membership.organisation_id in reachable]
     return CallResult(called_count=len(called), email_count=len(emailed), errors=errors)
 

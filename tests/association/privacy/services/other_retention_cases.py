@@ -108,6 +108,18 @@ def statements(bounds):
     return Case([expired], [kept, expired.record])
 
 
+@case("membership.year_statements", years=5)
+def year_statements(bounds):
+    organisation = create_row("organisations.Organisation")
+    expired, kept = (
+        organisation.issued_documents.create(
+            kind="membership.year_statement", version=version, issued_on=issued_at.date()
+        )
+        for version, issued_at in enumerate((bounds.expired_at, bounds.kept_at), start=1)
+    )
+    return Case([expired], [kept, organisation])
+
+
 @case("registration.certificates", years=5)
 def certificates(bounds):
     expired, kept = (
