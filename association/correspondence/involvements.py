@@ -58,6 +58,7 @@ class CorrespondenceInvolvement(Involvement[Correspondence]):
 @register
 class Notes(CorrespondenceInvolvement):
     code = "note"
+    logged_as = ("correspondence.add_note", "correspondence.file_letter", "organisations.add_note")
     label = "Notes"
     topic = Topic.NOTES
     position = 10

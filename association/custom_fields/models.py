@@ -172,6 +172,10 @@ class CustomValuesModel(models.Model):
         """Return {label: French text} for its tags and custom fields."""
         return CustomFieldSet(type(self)).describe(self.custom_values) if self.custom_values else {}
 
+    def get_custom_labels(self) -> list[str]:
+        """Return the names under which the audit log has its custom fields."""
+        return [field.label for field in CustomFieldSet(type(self)).fields]
+
     def format_custom_values(self) -> str:
         return "\n".join(f"{label} : {text}" for label, text in self.describe_custom_values().items())
 

@@ -149,11 +149,12 @@ class Thread:
     def topic_links(self) -> list[TopicLink]:
         """The choices of the filter, if there is anything to choose."""
         counts = self.story.count_by_topic()
+        total = len(self.story.get_events())
         if self.topic:
             counts.setdefault(self.topic, 0)
-        elif len(counts) < 2:
+        elif len(counts) < 2 and total == sum(counts.values()):
             return []
-        links = [TopicLink("Tout", sum(counts.values()), self.build_url(None), self.topic is None)]
+        links = [TopicLink("Tout", total, self.build_url(None), self.topic is None)]
         for topic, count in counts.items():
             links.append(TopicLink(topic.label, count, self.build_url(topic), topic == self.topic))
         return links

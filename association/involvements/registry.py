@@ -122,6 +122,8 @@ class Involvement[Row: Model]:
         position: The rank of the involvement within its line and its topic, lowest first.
         related: What `describe()` reads, for `select_related()`.
         prefetched: The same for `prefetch_related()`.
+        max_held: The number of current rows that « En cours » lists, if an action leads to them all.
+        logged_as: The actions of the audit log that its rows tell, so that no change repeats them.
         covers: The other fields that it accounts for to the system check, as "app_label.Model.field".
         last_date_label: The heading of its column in the list of members, if it has `get_dated_rows()`.
             Saved views know the column by these words.
@@ -143,6 +145,8 @@ class Involvement[Row: Model]:
     position = 50
     related: tuple[str, ...] = ()
     prefetched: tuple[str, ...] = ()
+    max_held: int | None = None
+    logged_as: tuple[str, ...] = ()
     covers: tuple[str, ...] = ()
     last_date_label = ""
     absence_label = ""
@@ -176,6 +180,10 @@ class Involvement[Row: Model]:
     def get_current_filter(self) -> Q | None:
         """Return the filter for the rows that are still held or still open, or None if no row lasts."""
         return ends_after_q(today(), self.end) if self.end else None
+
+    def get_repeat_filter(self) -> Q | None:
+        """Return the filter for the rows that other involvements tell too. Only their topic shows them."""
+        return None
 
     def prepare(self, rows: QuerySet[Row], reading: Reading) -> QuerySet[Row]:
         """Add to the rows all that their sentences read, so that no sentence makes a query."""

@@ -61,6 +61,8 @@ class Holding:
     involvement: Involvement
     sentences: list[Sentence]
     actions: list[Action]
+    #: The number of current rows beyond `Involvement.max_held`.
+    unlisted_count: int = 0
 
 
 class Story:
@@ -84,7 +86,7 @@ class Story:
     def get_events(self, topic: Topic | None = None) -> list[Event]:
         """Return the events of the thread, newest first. What has not happened yet is left out."""
         if topic is None:
-            return self._events
+            return [event for event in self._events if (event.code, event.key) not in self._repeats]
         return [event for event in self._events if self.involvements[event.code].topic == topic]
 
     def get_entries(self, events: Iterable[Event]) -> list[Entry]:
@@ -129,19 +131,32 @@ class Story:
         """Return what the record holds today, or will hold, in the order of the topics."""
         holdings = []
         for involvement in sorted(self.involvements.values(), key=_get_topic_rank):
-            rows = self.get_current_rows(involvement)
+            keys = self._get_current_keys(involvement)
+            rows = self._fetch(involvement, keys, involvement.max_held).values()
             sentences = [involvement.describe(row, self.reading) for row in rows]
             actions = involvement.get_actions(self.reading)
             if sentences or actions:
-                holdings.append(Holding(involvement, sentences, actions))
+                holdings.append(Holding(involvement, sentences, actions, len(keys) - len(rows)))
         return holdings
 
     def get_current_rows(self, involvement: Involvement) -> list[Model]:
         """Return the current rows of an involvement, in the order of its `prepare()`."""
+        return list(self._fetch(involvement, self._get_current_keys(involvement)).values())
+
+    def _get_current_keys(self, involvement: Involvement) -> set[Any]:
         if involvement.get_current_filter() is None:
-            return []
-        keys = {dates["pk"] for dates in self._get_dates(involvement) if dates["is_current_row"]}
-        return list(self._fetch(involvement, keys).values())
+            return set()
+        return {dates["pk"] for dates in self._get_dates(involvement) if dates["is_current_row"]}
+
+    @cached_property
+    def _repeats(self) -> set[tuple[str, Any]]:
+        return {
+            (code, dates["pk"])
+            for code, involvement in self.involvements.items()
+            if involvement.start
+            for dates in self._get_dates(involvement)
+            if dates.get("is_repeat")
+        }
 
     def _get_dates(self, involvement: Involvement) -> list[dict[str, Any]]:
         """Read an involvement once, and only when needed: some are neither in a line nor in the thread."""
@@ -160,6 +175,8 @@ class Story:
         flags = {}
         if is_current is not None:
             flags["is_current_row"] = ExpressionWrapper(is_current, output_field=BooleanField())
+        if is_repeat := involvement.get_repeat_filter():
+            flags["is_repeat"] = ExpressionWrapper(is_repeat, output_field=BooleanField())
         return list(rows.order_by().values("pk", *columns, **flags))
 
     @cached_property
@@ -177,11 +194,11 @@ class Story:
     def _load(self, code: str, keys: Iterable[Any]) -> None:
         self._fetch(self.involvements[code], set(keys) - self._loaded[code].keys())
 
-    def _fetch(self, involvement: Involvement, keys: set[Any]) -> dict[Any, Model]:
+    def _fetch(self, involvement: Involvement, keys: set[Any], limit: int | None = None) -> dict[Any, Model]:
         if not keys:
             return {}
         rows = involvement.prepare(involvement.get_rows().filter(pk__in=keys), self.reading)
-        fetched = {row.pk: row for row in rows}
+        fetched = {row.pk: row for row in rows[:limit]}
         self._loaded[involvement.code] |= fetched
         return fetched
 

@@ -87,6 +87,7 @@ class MembershipEvents(MembershipInvolvement[MembershipEvent]):
     """Admissions, suspensions and departures. One that is decided for a later day is current."""
 
     code = "membership_event"
+    logged_as = tuple(f"membership.{kind}" for kind in EventKind.values)
     label = "Événements d’adhésion"
     model = MembershipEvent
     start = "displayed_on"
@@ -159,6 +160,7 @@ class Colleges(MembershipInvolvement[CollegePeriod]):
     """The first college of a membership, and its changes. One that is decided for a later day is current."""
 
     code = "college"
+    logged_as = ("membership.change_college",)
     label = "Changements de collège"
     model = CollegePeriod
     start = "start_on"

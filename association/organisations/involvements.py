@@ -6,6 +6,7 @@ from django.db.models import F, Q, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html, format_html_join
 
+from association.involvements.changes import Changes
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.organisations.models import (
     CancerActivity,
@@ -14,6 +15,7 @@ from association.organisations.models import (
     Partnership,
     TreatmentLicence,
 )
+from association.organisations.reversals import OrganisationReversal
 from cms.backoffice.display import Tone, link_to_record, mailto, phone_link, status_tag
 from cms.backoffice.link_permissions import READ_PERMISSIONS
 from cms.core.dated import Dated, has_ended, today
@@ -195,3 +197,12 @@ class Partnerships(Involvement[Partnership]):
     def format_subject(self, row: Partnership, reading: Reading) -> str:
         kind = link_to_record(row, row.get_kind_display())
         return join_parts(kind, link_to_site(row.organisation, reading))
+
+
+@register
+class OrganisationChanges(Changes):
+    code = "organisation_change"
+    permissions = tuple(f"organisations.{verb}_organisation" for verb in ("add", "change", "delete"))
+    organisation = ("object_id",)
+    logged_relations = ("memberships", "representatives")
+    reversal_class = OrganisationReversal

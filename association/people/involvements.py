@@ -7,6 +7,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.involvements.changes import Changes
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.organisations.involvements import format_period, join_parts, link_to_site
 from association.people.models import (
@@ -17,6 +18,7 @@ from association.people.models import (
     PersonEmail,
     PublicProfile,
 )
+from association.people.reversals import PersonReversal
 from association.people.services.public_profiles import get_published_profiles
 from cms.backoffice.display import Tone, link, link_to_record, mailto, phone_link, status_tag
 from cms.backoffice.link_permissions import READ_PERMISSIONS
@@ -79,6 +81,8 @@ class Posts(Involvement[Affiliation]):
     start = "start_on"
     end = "end_on"
     position = 60
+    max_held = 50
+    logged_as = ("people.begin_affiliation", "people.change_affiliation", "people.end_affiliation")
 
     def prepare(self, rows: QuerySet[Affiliation], reading: Reading) -> QuerySet[Affiliation]:
         rows = rows.select_related("organisation")
@@ -134,6 +138,7 @@ class Consents(Involvement[Consent]):
     permissions = PERSON_READERS
     person = ("person",)
     start = "at"
+    logged_as = ("people.consent",)
 
     def get_current_filter(self) -> Q:
         answers = Consent.objects.filter(person=OuterRef("person"), purpose=OuterRef("purpose"))
@@ -172,6 +177,7 @@ class InterestDeclarations(Involvement[InterestDeclaration]):
     start = "declared_on"
     recorded_at = "recorded_at"
     position = 40
+    logged_as = ("people.declare_interests",)
 
     def get_current_filter(self) -> Q:
         declarations = InterestDeclaration.objects.filter(person=OuterRef("person"))
@@ -214,3 +220,11 @@ class PublicProfiles(Involvement[PublicProfile]):
     def describe(self, row: PublicProfile, reading: Reading) -> Sentence:
         text = link("Fiche publiée sur le site", reverse("public_profile", args=[row.slug]))
         return Sentence(text, details=["La personne en décide dans Mon espace › Ma fiche publique."])
+
+
+@register
+class PersonChanges(Changes):
+    code = "person_change"
+    permissions = ("people.change_person",)
+    person = ("object_id",)
+    reversal_class = PersonReversal

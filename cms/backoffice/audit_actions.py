@@ -8,6 +8,7 @@ audit.register(
         "backoffice.edit_import": "Aperçu d’un import modifié",
         "backoffice.abandon_import": "Import abandonné",
         "backoffice.restore": "Restauration depuis la corbeille",
+        "backoffice.revert": "Anciennes valeurs rétablies",
         "backoffice.forget": "Suppression définitive",
         "backoffice.other": "Autre action",
     }

@@ -30,13 +30,21 @@ def make_log_formatter(action_label: str) -> type[LogFormatter]:
 class AuditFormatter(LogFormatter):
     def format_message(self, log_entry):
         changes = describe_changes(log_entry)
+        label = self.format_action(log_entry)
+        return f"{label} – {' ; '.join(changes)}" if changes else label
+
+    def format_action(self, log_entry: AuditEntry) -> str:
         link = ", par un lien personnel" + (" ouvert depuis ce compte" if log_entry.user_id else "")
         data = log_entry.data or {}
         # An entry of « Autre action » has its own label.
         label = data.get("action_label", self.label)
-        if "link" in data:
-            label += link
-        return f"{label} – {' ; '.join(changes)}" if changes else label
+        return label + link if "link" in data else label
+
+
+def describe_action(log_entry: AuditEntry) -> str:
+    """Return what an entry did, without its changed fields."""
+    formatter = log_entry.formatter
+    return formatter.format_action(log_entry) if isinstance(formatter, AuditFormatter) else log_entry.message
 
 
 def describe_changes(log_entry: AuditEntry) -> list[str]:

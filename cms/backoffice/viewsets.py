@@ -58,6 +58,8 @@ class RecordViewSet(ModelViewSet):
     delete_enabled = False
     add_enabled = True
     edit_enabled = True
+    #: False if the changes are shown elsewhere, as in the thread of a record.
+    history_enabled = True
     #: Wagtail requires form fields or panels, even if the records are only written by actions.
     form_fields: Sequence[str] = ()
     add_to_reference_index = False
@@ -136,6 +138,8 @@ class RecordViewSet(ModelViewSet):
             view_kwargs["add_url_name"] = None
         if not self.edit_enabled:
             view_kwargs["edit_url_name"] = None
+        if not self.history_enabled:
+            view_kwargs["history_url_name"] = None
         return view_kwargs
 
     def get_index_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
@@ -171,6 +175,8 @@ class RecordViewSet(ModelViewSet):
     def get_urlpatterns(self) -> list[URLPattern]:
         optional_views = {"delete": self.delete_enabled, "add": self.add_enabled, "edit": self.edit_enabled}
         disabled = {"usage"} | {name for name, enabled in optional_views.items() if not enabled}
+        if not self.history_enabled:
+            disabled |= {"history", "history_results"}
         urlpatterns = [pattern for pattern in super().get_urlpatterns() if pattern.name not in disabled]
         for transition in self.transitions:
             route = f"{transition.slug}/<{self.pk_path_converter}:pk>/"

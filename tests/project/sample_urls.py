@@ -34,6 +34,7 @@ from association.people.organisation_links import OrganisationLink
 from association.people.personal_calendar.services import CalendarFeedLink, CalendarPageLink
 from association.people.services.declaration_requests import DeclarationLink
 from care.models import BoardsPage, FacilitiesPage, HelpPage
+from cms.core.models import AuditEntry
 from cms.imports.models import ImportBatch, ImportRow
 from cms.mail.models import Attachment, Message
 from cms.site.editorial.models import Crisis
@@ -88,6 +89,12 @@ def get_submitted_page():
 def get_requested_review():
     """Return the review whose link is valid."""
     return GuidelineReview.objects.exclude(expires_on=None).get()
+
+
+def get_change_pk(model):
+    return (
+        AuditEntry.objects.for_instance(get_first_row(model)).filter(action="backoffice.edit").latest("pk").pk
+    )
 
 
 def get_upload_pk(model):
@@ -186,6 +193,8 @@ VALUES = (
         ("/admin/doublons/<int:pk>/", "pk"): lambda: get_first_pk(PossibleDuplicate),
         ("/admin/doublons/fusions/", "pk"): lambda: get_first_pk(Merge),
         ("/admin/doublons/<slug:kind>/", "pk"): lambda: get_first_pk(Person),
+        ("/admin/person/retablir/", "entry"): lambda: get_change_pk(Person),
+        ("/admin/organisation/retablir/", "entry"): lambda: get_change_pk(Organisation),
         ("/admin/membership/scan/", "pk"): lambda: Signature.objects.exclude(scan="").get().pk,
         ("/admin/membership/annee/", "pk"): lambda: Organisation.objects.members().earliest("pk").pk,
         ("/admin/membership/lien/", "pk"): lambda: OrganisationLink.get_queryset().earliest("pk").pk,

@@ -205,6 +205,7 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
     search_order = None  # The global search finds a member as an organisation.
     ordering = ("organisation__display_name", "pk")
     transitions = MEMBERSHIP_ACTION_VIEWS
+    history_enabled = False  # The thread of the organisation has the changes of its memberships.
     extra_views = [
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
         ("accueillir/<int:pk>/", WelcomeView, "welcome"),
@@ -263,9 +264,7 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
             "lettre/<int:pk>/", self.construct_view(ResignationLetterView), name="resignation_letter"
         )
         proof = path("preuve/<int:pk>/", self.construct_view(SignatureProofView), name="proof")
-        # The history of the organisation includes that of its memberships.
-        inherited = [route for route in super().get_urlpatterns() if not route.name.startswith("history")]
-        return [*inherited, scan, letter, proof]
+        return [*super().get_urlpatterns(), scan, letter, proof]
 
 
 memberships = MembershipViewSet()

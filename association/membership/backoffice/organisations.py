@@ -5,12 +5,10 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING
 
-from django.contrib.contenttypes.models import ContentType
-from django.db.models import F, OuterRef, Q, Subquery, Value
+from django.db.models import F, OuterRef, Subquery
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.timezone import localdate
-from wagtail.permissions import policy_registry
 
 from association.correspondence.entry_points import ListWriteView, RecordWriteView
 from association.correspondence.note_views import NOTE_VIEWS, NoteBoxMixin
@@ -35,15 +33,12 @@ from cms.backoffice.display import StatusColumn, display_value, tone_by
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.search import Number
-from cms.backoffice.views.history import RecordHistoryView
 from cms.backoffice.views.inspection import (
     FieldsSection,
     build_action_button,
     get_transition_buttons,
 )
 from cms.core.french import format_start_date
-from cms.core.models import AuditEntry
-from cms.patches.wagtail_internals import annotate_history
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -134,21 +129,6 @@ class MemberOrganisationInspectView(NoteBoxMixin, OrganisationInspectView):
         return FieldsSection("Adhésion", [(label, display_value(value)) for label, value in rows if value])
 
 
-class MemberHistoryView(RecordHistoryView):
-    """The history of an organisation, with that of its memberships and representatives."""
-
-    def get_base_queryset(self):
-        user = self.request.user
-        own = super().get_base_queryset()
-        condition = Q(pk__in=own.values("pk"))
-        for rows in (self.object.memberships, self.object.representatives):
-            if policy_registry.get_by_type(rows.model).user_has_any_permission(user, ["add", "change"]):
-                keys = [str(pk) for pk in rows.values_list("pk", flat=True)]
-                condition |= Q(content_type=ContentType.objects.get_for_model(rows.model), object_id__in=keys)
-        entries = AuditEntry.objects.filter(condition).exclude_restricted(user)
-        return annotate_history(self, entries.annotate(shows_values=Value(True)))
-
-
 class WriteToOrganisationsView(ListWriteView):
     audience = MEMBERS
 
@@ -161,7 +141,6 @@ class MemberOrganisationViewSet(OrganisationViewSet):
     write_view_class = WriteToOrganisationsView
     record_write_view_class = WriteToOrganisationView
     extra_views = [*OrganisationViewSet.extra_views, *NOTE_VIEWS]
-    history_view_class = MemberHistoryView
     inspect_view_class = MemberOrganisationInspectView
     filterset_class = MemberOrganisationFilterSet
     search_numbers = (*OrganisationViewSet.search_numbers, Number.reference("S", "memberships__signatures"))

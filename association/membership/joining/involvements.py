@@ -54,6 +54,7 @@ class Applications(MembershipInvolvement[Application]):
 @register
 class Signatures(MembershipInvolvement[Signature]):
     code = "signature"
+    logged_as = ("membership.sign",)
     label = "Signatures"
     model = Signature
     start = "signed_on"

@@ -18,6 +18,7 @@ from cms.core.dated import has_ended
 @register
 class Representatives(Involvement[Representative]):
     code = "representative"
+    logged_as = ("membership.designate", "membership.end_representative")
     label = "Représentants"
     model = Representative
     permissions = ("membership.view_representative",)

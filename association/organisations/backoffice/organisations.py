@@ -16,6 +16,7 @@ from wagtail.admin.widgets.button import Button
 from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsPanel
 from association.custom_fields.lists import CustomColumnsMixin, TagView
 from association.involvements.backoffice import StoryMixin
+from association.involvements.revert_view import RevertViewSet
 from association.organisations.backoffice.closures import ClosureView
 from association.organisations.backoffice.filters import OrganisationFilterSet
 from association.organisations.contact_details import CONTACT_DETAILS
@@ -35,7 +36,6 @@ from cms.backoffice.views.inspection import (
     Notice,
     RecordInspectView,
 )
-from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 from cms.core.modules import Module, ModuleFieldsMixin, is_enabled
 
@@ -308,7 +308,7 @@ IDENTITY_FACTS = [
 ]
 
 
-class OrganisationViewSet(CustomColumnsMixin, RecordViewSet):
+class OrganisationViewSet(CustomColumnsMixin, RevertViewSet):
     model = Organisation
     icon = "home"
     add_label = "Ajouter une organisation"

@@ -14,6 +14,7 @@ from wagtail.admin.ui.tables import BooleanColumn, Column
 
 from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsPanel
 from association.custom_fields.lists import CustomColumnsMixin, TagView
+from association.involvements.revert_view import RevertViewSet
 from association.people.backoffice import actions, contact_actions
 from association.people.backoffice.declarations import EnterSignedDeclarationView
 from association.people.backoffice.departure_actions import RecordDepartureView, UndoDepartureView
@@ -32,9 +33,7 @@ from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.search import EMAIL_SEARCH_FIELD, Number
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
-from cms.backoffice.views.history import RecordHistoryView
 from cms.backoffice.views.listing import RecordIndexView
-from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import get_last_day, today
 from cms.core.errors import BusinessRuleError
 
@@ -96,13 +95,35 @@ class PersonForm(CustomFieldsModelForm):
                 self.add_error(None, "Une seule adresse e-mail peut être la préférée : décochez l’autre.")
             if len({email.address for email in kept}) < len(kept):
                 self.add_error(None, "La même adresse e-mail est saisie deux fois : supprimez-en une.")
+        try:
+            for email_form in emails.initial_forms:
+                if {"address", "DELETE"} & set(email_form.changed_data):
+                    check_not_sign_in_address(self.instance, email_form.initial.get("address"), self.for_user)
+        except BusinessRuleError as error:
+            self.add_error(None, str(error))
         return super().clean()
 
-
-class PersonHistoryView(RecordHistoryView):
-    """A person's history, which requires the change permission: the add permission is not enough."""
-
-    any_permission_required = ["change"]
+    def save(self, commit=True):
+        """Save the person. An edit notifies the addresses that it adds, removes or stops writing to."""
+        if self.instance.pk is None:
+            return super().save(commit)
+        previous_email = Person.objects.get(pk=self.instance.pk).preferred_email
+        addresses = PersonEmail.objects.filter(person=self.instance).values_list("address", flat=True)
+        reliable_addresses = set(addresses.reliable())
+        # Rows are saved one by one, so clear the old preferred flag first to satisfy the unique constraint.
+        forms = self.formsets["emails"].initial_forms
+        non_preferred_ids = [form.instance.pk for form in forms if not form.cleaned_data["preferred"]]
+        PersonEmail.objects.filter(pk__in=non_preferred_ids).update(preferred=False)
+        for form in forms:
+            if "address" in form.changed_data:
+                # The source and the verification of the old address do not apply to the new one.
+                form.instance.source = ""
+                form.instance.verified_at = None
+        saved = super().save(commit)
+        for address in {previous_email} | reliable_addresses - set(addresses):
+            notify_former_address(saved, address)
+        notify_new_addresses(addresses.exclude(address__in=reliable_addresses).values("pk"))
+        return saved
 
 
 class PersonCreateView(RecordCreateView):
@@ -128,36 +149,6 @@ class PersonEditView(RecordEditView):
             return redirect("person:inspect", self.kwargs["pk"])
         return super().post(request, *args, **kwargs)
 
-    def is_valid(self, form):
-        try:
-            for email_form in form.formsets["emails"].initial_forms:
-                if {"address", "DELETE"} & set(email_form.changed_data):
-                    check_not_sign_in_address(
-                        self.object, email_form.initial.get("address"), self.request.user
-                    )
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-        return super().is_valid(form)
-
-    def save_instance(self):
-        previous_email = Person.objects.get(pk=self.object.pk).preferred_email
-        addresses = PersonEmail.objects.filter(person=self.object).values_list("address", flat=True)
-        reliable_addresses = set(addresses.reliable())
-        # Rows are saved one by one, so clear the old preferred flag first to satisfy the unique constraint.
-        forms = self.form.formsets["emails"].initial_forms
-        non_preferred_ids = [form.instance.pk for form in forms if not form.cleaned_data["preferred"]]
-        PersonEmail.objects.filter(pk__in=non_preferred_ids).update(preferred=False)
-        for form in forms:
-            if "address" in form.changed_data:
-                # The source and the verification of the old address do not apply to the new one.
-                form.instance.source = ""
-                form.instance.verified_at = None
-        saved = super().save_instance()
-        for address in {previous_email} | reliable_addresses - set(addresses):
-            notify_former_address(saved, address)
-        notify_new_addresses(addresses.exclude(address__in=reliable_addresses).values("pk"))
-        return saved
-
 
 class PersonIndexView(RecordIndexView):
     def get_base_queryset(self):
@@ -166,7 +157,7 @@ class PersonIndexView(RecordIndexView):
         return people if self.is_searching else people.in_address_book()
 
 
-class PersonViewSet(CustomColumnsMixin, RecordViewSet):
+class PersonViewSet(CustomColumnsMixin, RevertViewSet):
     model = Person
     icon = "user"
     add_label = "Ajouter une personne"
@@ -174,7 +165,6 @@ class PersonViewSet(CustomColumnsMixin, RecordViewSet):
     add_view_class = PersonCreateView
     edit_view_class = PersonEditView
     inspect_view_class = PersonInspectView
-    history_view_class = PersonHistoryView
     filterset_class = PersonFilterSet
     search_fields = ("search_text", EMAIL_SEARCH_FIELD)
     search_numbers = (Number.reference("P"), Number.stored_in("rpps"), Number.phone("phone"))

@@ -19,7 +19,6 @@ from association.people.backoffice.contact_actions import (
 )
 from association.people.backoffice.departure_actions import RecordDepartureView, UndoDepartureView
 from association.people.backoffice.detaching import DetachAccountView
-from association.people.backoffice.sections import get_person_sections
 from association.people.experts import get_expert_profiles
 from association.people.models import Person, PersonEmail
 from association.people.person_labels import format_professions
@@ -61,8 +60,6 @@ def format_main_affiliation(person: Person) -> str:
 
 
 class PersonInspectView(StoryMixin, RecordInspectView):
-    history_permissions = ["change"]
-
     def get_summary(self) -> str:
         professions = format_professions(self.object)
         post = format_main_affiliation(self.object)
@@ -159,7 +156,6 @@ class PersonInspectView(StoryMixin, RecordInspectView):
             self.build_emails_section(),
             self.build_account_section(),
             self.build_tracking_section(),
-            *get_person_sections(self.object, self.request.user),
         ]
 
     def build_custom_section(self) -> FieldsSection:

@@ -4,7 +4,6 @@ import pytest
 from django.contrib.contenttypes.models import ContentType
 
 from association.merging.models import Merge, PossibleDuplicate
-from association.merging.services.columns import state_hash
 from association.people.models import Affiliation, Person
 from cms.backoffice.roles import Role
 from tests import factories
@@ -121,23 +120,6 @@ def test_merged_record_url_redirects_to_surviving_record(
     assert page.redirect_chain == [(f"/admin/person/inspect/{survivor.pk}/", 302)]
     assert "a été fusionnée avec celle-ci" in page.text
     assert backoffice_client.get("/admin/person/inspect/99999999/").status_code == 404
-
-
-def test_surviving_record_shows_history_of_both(backoffice_client, duplicate_people):
-    survivor, absorbed = duplicate_people
-    affiliate = {"organisation": factories.OrganisationFactory().pk, "function": "Interne",
-                 "start_on": "01/11/2023", "service": "", "practice_mode": ""}  # fmt: skip
-    backoffice_client.post(f"/admin/person/affilier/{absorbed.pk}/", affiliate)
-    before = backoffice_client.get(f"/admin/person/history/{absorbed.pk}/").context["object_list"].count()
-    backoffice_client.post(
-        compare(survivor, absorbed),
-        {"expected_hash": backoffice_client.get(compare(survivor, absorbed)).context["expected_hash"]},
-    )
-    entries = list(backoffice_client.get(f"/admin/person/history/{survivor.pk}/").context["object_list"])
-    actions = [entry.action for entry in entries]
-    assert {"merging.merge", "merging.absorbed"} <= set(actions)
-    assert len(actions) >= before + 2
-    assert state_hash(*entries[:1]), "the entries themselves are as they were written"
 
 
 def test_merge_can_be_started_from_detail_page(backoffice_client, duplicate_people):

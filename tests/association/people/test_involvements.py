@@ -7,7 +7,7 @@ from django.utils.html import strip_tags
 
 from association.involvements.registry import Line
 from association.involvements.story import Story
-from association.people.models import Person, PersonEmail
+from association.people.models import Affiliation, Person, PersonEmail
 from association.people.services.affiliations import begin_affiliation
 from association.people.services.consents import record_consent
 from association.people.services.declarations import declare_interests
@@ -72,6 +72,16 @@ def test_hospital_lists_the_posts_of_its_sites_with_ways_to_call(administrator, 
     last_told = get_told(hospital, administrator, "post")[0]
     assert strip_tags(last_told.text) == "Fin de poste : Dominique Parti"
     assert "post" not in Story(hospital, create_staff_user(Role.COMMUNICATION_OFFICER)).involvements
+
+
+def test_large_hospital_lists_its_first_posts_and_leads_to_the_others(administrator):
+    hospital = OrganisationFactory()
+    people = Person.objects.bulk_create(Person(last_name=f"N{number}") for number in range(53))
+    Affiliation.objects.bulk_create(Affiliation(person=person, organisation=hospital) for person in people)
+    holdings = Story(hospital, administrator).get_holdings()
+    (posts,) = [holding for holding in holdings if holding.involvement.code == "post"]
+    assert (len(posts.sentences), posts.unlisted_count) == (50, 3)
+    assert posts.actions[0].url.endswith(f"?organisation={hospital.pk}")
 
 
 def test_post_offers_the_actions_that_its_state_and_the_role_allow(administrator, create_staff_user):

@@ -11,9 +11,10 @@ from wagtail.log_actions import LogContext
 from wagtail.log_actions import registry as log_registry
 from wagtail.models import Page
 
-from association.organisations.models import Organisation
+from association.organisations.models import Organisation, Partnership
 from cms.backoffice.roles import Role
 from cms.core import audit
+from cms.core.dated import today
 from cms.core.models import AuditEntry, ImmutableAuditLogError
 from tests.factories import OrganisationFactory, UserFactory, create_candidate, create_person
 from tests.packages import is_ours
@@ -74,30 +75,15 @@ def test_erasure_clears_values_and_name_and_keeps_action(entry):
 
 
 def test_history_shows_old_and_new_values_in_french(staff_client):
-    organisation = OrganisationFactory(city="Toulouse")
-    changes = {
-        "sector": ["unknown", "public"],
-        "closed_on": [None, "2024-03-01"],
-        "is_regional_referral_centre": [False, True],
-    }
-    entry = audit.record(organisation, "backoffice.edit", changes=changes)
+    partnership = Partnership.objects.create(
+        organisation=OrganisationFactory(), kind="other", start_on=today()
+    )
+    changes = {"kind": ["network", "other"], "start_on": [None, "2024-03-01"]}
+    audit.record(partnership, "backoffice.edit", changes=changes)
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    page = client.get(reverse("organisation:history", args=[organisation.pk])).text
-    assert "secteur : Non renseigné → Public" in page
-    assert "fermé le : 01/03/2024" in page
-    assert "pôle régional de recours : non → oui" in page
-
-    AuditEntry.objects.filter(pk=entry.pk).erase_values()
-    page = client.get(reverse("organisation:history", args=[organisation.pk])).text
-    assert "secteur ; fermé le ; pôle régional de recours" in page
-    assert "Public" not in page
-
-
-def test_membership_history_lists_its_actions(staff_client):
-    membership = create_candidate()
-    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    page = client.get(reverse("organisation:history", args=[membership.organisation_id])).text
-    assert "Candidature – le : 10/01/2024" in page
+    page = client.get(reverse("partnership:history", args=[partnership.pk])).text
+    assert "nature : Autre réseau → Autre" in page
+    assert "depuis le : 01/03/2024" in page
 
 
 def test_site_history_links_to_records_and_hides_values(client):
@@ -111,15 +97,12 @@ def test_site_history_links_to_records_and_hides_values(client):
     assert reverse("organisation:edit", args=[membership.organisation.pk]) in page
 
 
-def test_interest_declaration_access_log_requires_permission(create_staff_user, staff_client):
+def test_interest_declaration_access_log_requires_permission(create_staff_user):
     consulted = create_person()
     access_entry = audit.record(consulted, "people.read_interests", user=UserFactory())
     viewable_entries = AuditEntry.objects.viewable_by_user  # The queryset of the site history report.
     assert list(viewable_entries(create_staff_user(Role.GOVERNANCE_SECRETARY))) == [access_entry]
     assert not viewable_entries(create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)).exists()
-    history = staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get(reverse("person:history", args=[consulted.pk]))
-    assert history.status_code == 200
-    assert "Déclaration d’intérêts consultée" not in history.text
 
 
 #: Apps whose tables hold computed data or files that nobody edits.

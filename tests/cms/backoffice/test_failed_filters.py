@@ -109,7 +109,7 @@ def test_select_all_takes_no_page_if_a_filter_fails(admin_client, admin_user):
 
 
 def test_year_one_in_a_history_or_an_explorer_is_refused(admin_client):
-    history = reverse("person:history", args=[factories.create_person().pk])
+    history = reverse("college:history", args=[factories.CollegeFactory().pk])
     explorer = reverse("wagtailadmin_explore", args=[1])
     for url, name in ((history, "timestamp_from"), (explorer, "latest_revision_created_at_from")):
         page = admin_client.get(url, {name: "0001-01-01"}).text

@@ -50,6 +50,7 @@ from association.people.services.staff import grant_role
 from association.privacy.models import ErasureRequest, Purge
 from cms.backoffice.roles import Role, sync_roles
 from cms.backoffice.trash.services import copy_to_trash
+from cms.core import audit
 from cms.documents.services import add_version
 from cms.imports.models import ImportBatch, ImportRow
 from cms.mail.models import Message, State
@@ -102,6 +103,7 @@ def populate():
     create_people()
     create_representatives()
     create_letters()
+    create_changes()
     create_membership_procedures()
     create_working_groups()
     create_staff()
@@ -296,6 +298,13 @@ def create_letters():
             note=f"{CANARY} appel",
             read_permission=get_read_permission(record, is_confidential=False),
         )
+
+
+def create_changes():
+    """Log a change that can be reverted, on the first person and on the first organisation."""
+    for model in (Person, organisations.Organisation):
+        record = model.objects.earliest("pk")
+        audit.record(record, "backoffice.edit", changes={"phone": ["05 36 49 00 00", record.phone]})
 
 
 def create_representatives():

@@ -1,0 +1,90 @@
+"""The base of the two declarations that put a record's audit log in its thread."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from django.contrib.contenttypes.models import ContentType
+from django.db.models import CharField, Q, QuerySet, Value
+from django.db.models.functions import Cast
+from django.urls import reverse
+from django.utils.text import capfirst
+
+from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, get_involvements
+from association.involvements.reversals import Reversal
+from association.involvements.services import can_edit
+from cms.backoffice.log_formatting import describe_action, describe_changes
+from cms.core import merged_records
+from cms.core.errors import get_refusal
+from cms.core.french import french_time
+from cms.core.models import AuditEntry
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+
+class Changes(Involvement[AuditEntry]):
+    """The entries of a record and of those that were merged into it.
+
+    Attributes:
+        logged_relations: The reverse relations whose entries are added, for a user who may add or edit them.
+    """
+
+    label = "Modifications"
+    model = AuditEntry
+    topic = Topic.CHANGES
+    includes_sites = False
+    start = "timestamp"
+    related = ("user", "content_type")
+    logged_relations: tuple[str, ...] = ()
+    reversal_class = Reversal
+
+    def filter_by_record(self, rows: QuerySet[AuditEntry], reading: Reading) -> QuerySet[AuditEntry]:
+        record = reading.record
+        keys = [str(key) for key in (record.pk, *merged_records.get_merged_pks(record))]
+        condition = Q(content_type=ContentType.objects.get_for_model(record), object_id__in=keys)
+        for name in self.logged_relations:
+            related = getattr(record, name)
+            options = related.model._meta
+            permissions = [f"{options.app_label}.{verb}_{options.model_name}" for verb in ("add", "change")]
+            if any(map(reading.user.has_perm, permissions)):
+                content_type = ContentType.objects.get_for_model(related.model)
+                related_keys = related.order_by().values(key=Cast("pk", CharField()))
+                condition |= Q(content_type=content_type, object_id__in=related_keys)
+        return rows.filter(condition)
+
+    def filter_readable(self, rows: Any, user: User) -> QuerySet[AuditEntry]:
+        return rows.exclude_restricted(user)
+
+    def get_repeat_filter(self) -> Q:
+        return Q(action__in=[action for other in get_involvements() for action in other.logged_as])
+
+    def prepare(self, rows: QuerySet[AuditEntry], reading: Reading) -> QuerySet[AuditEntry]:
+        return super().prepare(rows, reading).annotate(shows_values=Value(True))
+
+    def describe(self, row: AuditEntry, reading: Reading) -> Sentence:
+        parts = [f"{describe_action(row)}{self.format_subject(row, reading)}"]
+        if row.user_id:
+            parts.append(f"par {row.user_display_name}")
+        parts.append(f"à {french_time(row.timestamp)}")
+        details = [capfirst(change) for change in describe_changes(row)]
+        return Sentence(", ".join(parts), details=details, actions=self.get_row_actions(row, reading))
+
+    def format_subject(self, row: AuditEntry, reading: Reading) -> str:
+        """Return what the entry is about, in brackets, unless it is the record itself."""
+        model = row.content_type.model_class()
+        if model and model is not type(reading.record):
+            return f" ({model._meta.verbose_name})"
+        return "" if row.object_id == str(reading.record.pk) else " (fiche fusionnée)"
+
+    def get_row_actions(self, row: AuditEntry, reading: Reading) -> list[Action]:
+        record = reading.record
+        reversal = self.reversal_class(record, row)
+        if not (reversal.is_own_edit and reversal.values and can_edit(record, reading.user)):
+            return []
+        namespace = record._meta.model_name
+        if not reversal.names:
+            return [Action("Modifier", reverse(f"{namespace}:edit", args=[record.pk]))]
+        if get_refusal(reversal.check):
+            return []
+        return [Action("Rétablir", reverse(f"{namespace}:revert", args=[record.pk, row.pk]))]
