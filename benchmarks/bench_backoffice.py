@@ -16,6 +16,11 @@ median_ms, p95_ms: the median and the 95th percentile of the menu. home_to_media
 (target 4), slowest: for the menu and its tabs. The details and the editors have their own `max_to_median` and
 `slowest`, over the same median (target 3 for the details).
 A detail page is timed as it opens, without the tabs that are loaded when opened.
+
+record: the page of a hospital with ten years and 2,000 entries (BENCH_ENTRIES), with its five lines and its
+thread. `to_median` (target 2) is its time over the same median. `queries` must equal `queries_of_small`,
+those of a hospital that has the same 20 latest entries, and before them only the start of what it still
+holds. Both hospitals are added once the other pages are timed.
 """
 
 import gc
@@ -25,19 +30,24 @@ import re
 import statistics
 import time
 from collections import Counter
+from functools import partial
 from types import SimpleNamespace
 
 from django.apps import apps
 from django.test import Client
 from django.urls import reverse
 
+from association.involvements.story import Story
 from association.people.models import User
-from benchmarks.measuring import get_size, progress
+from benchmarks.hospitals import Network
+from benchmarks.measuring import count_warm_queries, get_size, progress
 from cms.backoffice.menu import get_screens
 from cms.backoffice.views.listing import RecordIndexView
 from cms.ops.jobs.registry import get_jobs
 
 ROUNDS = get_size("BENCH_ROUNDS", 3, smoke=1)
+ENTRIES = get_size("BENCH_ENTRIES", 2000, smoke=40)
+FEW_ENTRIES = 20
 SIDEBAR = re.compile(r'<script id="wagtail-sidebar-props"[^>]*>(.*?)</script>', re.DOTALL)
 JOBS = ("home_overviews", "observatory.curves")
 HOME = "/admin/"
@@ -74,7 +84,29 @@ def measure():
     }
     figures = {name: round(value, 2) for name, value in figures.items()}
     apart = {name: summarise(groups[name]) for name in ("details", "editors")}
+    apart["record"] = measure_record(user, client, median_ms)
     return figures | summarise(groups["menu"] + groups["tabs"]) | apart
+
+
+def measure_record(user, client, median_ms):
+    """Return the figures of the record of a hospital with a long past, beside one with a short one."""
+    progress(f"Creating hospitals with {FEW_ENTRIES} and {ENTRIES} entries")
+    network = Network(user, ENTRIES)
+    hospitals = {"small": network.create_hospital(FEW_ENTRIES), "large": network.create_hospital(ENTRIES)}
+    urls = {name: hospital.get_backoffice_url() for name, hospital in hospitals.items()}
+    queries = count_warm_queries({name: partial(get_page, client, url) for name, url in urls.items()})
+    times = time_pages(client, urls.values())
+    entries = {name: len(Story(hospital, user).get_events()) for name, hospital in hospitals.items()}
+    return {
+        "entries": entries["large"],
+        "ms": round(times[urls["large"]], 2),
+        "to_median": round(times[urls["large"]] / median_ms, 2),
+        "queries": queries["large"],
+        "entries_of_small": entries["small"],
+        "ms_of_small": round(times[urls["small"]], 2),
+        "queries_of_small": queries["small"],
+        "has_same_queries": queries["large"] == queries["small"],
+    }
 
 
 def run_jobs():

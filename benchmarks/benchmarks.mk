@@ -4,7 +4,7 @@
 help-benchmarks:
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-20s %s\n", $$1, $$2}' benchmarks/benchmarks.mk
 
-bench-backoffice: ## Every screen of the back-office menu, the largest records and two editors, beside the median
+bench-backoffice: ## Every screen of the back-office menu, the largest records, a hospital's ten years and two editors, beside the median
 bench-backup: ## Backup and restore of 5,000 people, beside a bare copy
 bench-care: ## The RCP at 400 and 9,200 sessions, the services at 100 and 500, beside a bare view
 bench-catalogue: ## Catalogue, register and independence at 10 and at 500 sessions, beside a bare view

@@ -14,7 +14,7 @@ from pypdf import PdfReader
 
 from association.people.models import User
 from tests.association.finance.factories import IBAN
-from tests.browser.conftest import NARROW, PASSWORD
+from tests.browser.conftest import NARROW, PASSWORD, WIDE
 from tests.clock import advance_clock
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -58,6 +58,7 @@ def test_year_of_members_and_dues(year, administrator, make_actor, assert_access
     # The hospital has sent the call back, and the clinic has paid without anybody noticing yet.
     go_to(date(year, 4, 6), administrator)
     record_rejection(administrator)
+    call_hospital_from_a_phone(administrator)
     import_statement(administrator, tmp_path, f"VIR CLINIQUE DE LA RESIDENCE DU PARC {clinic_number}", 600)
     open_dues(administrator)
     administrator.click("Relancer les retards")
@@ -123,6 +124,7 @@ def write_member_list(folder: Path, director, assistant, clinic) -> Path:
         "Adresse": ["1 rue des Essais", "2 rue du Val", "3 allée du Parc"],
         "CP": ["09200", "09000", "31000"],
         "Ville": ["ST GIRONS", "L HERM", "Toulouse"],
+        "Téléphone": ["05 36 49 00 10", "", ""],
         "Directeur": ["Anne VIDAL", "poste vacant", "Marc PETIT"],
         "Mail direction": [director.email, "direction@val.invalid", clinic.email],
         "Assistante": ["Léa Roux", "", ""],
@@ -226,6 +228,34 @@ def record_rejection(administrator) -> None:
     administrator.page.get_by_label(HOSPITAL).check()
     administrator.click("Enregistrer un rejet")
     administrator.submit("Enregistrer un rejet", {"Motif": "Engagement inconnu"})
+
+
+def call_hospital_from_a_phone(administrator) -> None:
+    """Learn within one screen whom to call, what is owed and what happened last, then write a note."""
+    page = administrator.page
+    page.set_viewport_size(NARROW)
+    page.get_by_role("button", name="barre latérale").click()
+    search_box = page.get_by_role("textbox", name="Rechercher", exact=True)
+    search_box.fill("hospitalier essais")
+    with page.expect_navigation():
+        search_box.press("Enter")
+    administrator.click(HOSPITAL)
+
+    lines = page.locator(".bo-key-line")
+    latest_entry = page.locator("#fil li").first
+    in_sight = [
+        lines.filter(has_text="Qui appeler").get_by_role("link", name="Anne Vidal"),
+        lines.filter(has_text="Qui appeler").locator("a[href^='tel:']"),
+        lines.filter(has_text="Reste dû").filter(has_text="900,00"),
+        administrator.get_field("Note"),
+        latest_entry.locator(".bo-sentence-text"),
+    ]
+    for part in in_sight:
+        expect(part).to_be_in_viewport(ratio=1)
+    administrator.submit("Enregistrer", {"Note": "Mme Vidal envoie un nouveau numéro."})
+    expect(latest_entry).to_contain_text("Mme Vidal envoie un nouveau numéro.")
+    page.set_viewport_size(WIDE)
+    administrator.open("/admin/")
 
 
 def import_statement(administrator, folder: Path, label: str, amount: int) -> None:

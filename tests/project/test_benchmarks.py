@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.release, pytest.mark.postgresql]
 #: {benchmark: {path in its last output line: value}}. Benchmarks that request pages also check each status
 #: code, and that the query count is the same at both sizes.
 EXPECTED = {
-    "backoffice": {},
+    "backoffice": {"record.has_same_queries": True},
     "backup": {"people": 100, "files": 4, "identical": True},
     "care": {},
     "catalogue": {},
