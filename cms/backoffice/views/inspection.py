@@ -71,7 +71,6 @@ class TableSection:
         empty: The text shown when there are no rows.
         tab: The label of the tab that holds the section. See `build_tabs()` for the default.
         add_link: The (label, URL) of a button that adds a row.
-        other_link: The (label, URL) of a second button, beside that one.
     """
 
     heading: str
@@ -81,7 +80,6 @@ class TableSection:
     _: KW_ONLY
     tab: str = ""
     add_link: tuple[str, str] | None = None
-    other_link: tuple[str, str] | None = None
     template_name = "cms/backoffice/sections/table.html"
 
     @cached_property
@@ -127,8 +125,6 @@ class TimelineSection:
     heading: str
     events: list[TimelineEvent]
     empty: str = "Aucun élément."
-    tab: str = ""
-    add_link: tuple[str, str] | None = None
     template_name = "cms/backoffice/sections/timeline.html"
 
 
@@ -146,7 +142,7 @@ class DeferredSections:
     heading = ""
 
 
-def build_deferred(sections: Iterable[object]) -> list:
+def _build_deferred(sections: Iterable[object]) -> list:
     """Return the sections, with the deferred ones built in their place."""
     built: list[object] = []
     for section in sections:
@@ -325,7 +321,7 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):
     def render_deferred_tabs(self) -> HttpResponse:
         """Answer deferred-tabs.js with the panels that the page left out."""
         deferred = [tab for tab in build_tabs(_drop_empty(self.get_sections())) if tab.is_deferred]
-        tabs = [Tab(tab.label, _drop_empty(build_deferred(tab.sections))) for tab in deferred]
+        tabs = [Tab(tab.label, _drop_empty(_build_deferred(tab.sections))) for tab in deferred]
         return TemplateResponse(self.request, "cms/backoffice/tab_panels.html", {"tabs": tabs})
 
     @property
@@ -422,7 +418,7 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):
         context = super().get_context_data(**kwargs)
         sections = _drop_empty(self.get_sections())
         if self.builds_all_tabs or not build_tabs(sections):
-            sections = _drop_empty(build_deferred(sections))
+            sections = _drop_empty(_build_deferred(sections))
         header_actions = [_convert_button(button) for button in self.header_buttons]
         more_actions = map(_convert_button, self.get_header_more_buttons())
         return context | {
