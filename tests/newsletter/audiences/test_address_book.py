@@ -65,8 +65,6 @@ def test_contact_page_is_the_page_of_the_person(manager_client, newsletter):
     person = factories.create_person(email=ADDRESS)
     page = manager_client.get(contact.get_backoffice_url(), follow=True)
     assert page.redirect_chain == [(person.get_backoffice_url(), 302)]
-    assert "Export Brevo" in get_html(page)
-    assert newsletter.name in get_html(page)
     assert not manager_client.get(reverse("contact:index"), {"known": "non"}).context["object_list"]
 
 

@@ -167,15 +167,11 @@ def test_consent_based_newsletter_reaches_people_with_global_opt_in(newsletter, 
     }
 
 
-def test_person_detail_page_shows_bounces_and_preferences(client, create_staff_user, issue, reader, sink):
+def test_campaign_page_shows_bounces(client, create_staff_user, issue, reader, sink):
     campaign = create_approved_mailing(prepare_campaign(issue=issue))
     drain(newsletter_queue)
     record_delivery_bounce(delivery=Delivery.objects.get().pk, kind="full", status="5.2.2")
     client.force_login(create_staff_user(Role.NETWORK_ADMINISTRATOR))
-    page = client.get(reader.get_backoffice_url()).text
-    assert "Tout change en mars" in page
-    assert "Abonnements aux newsletters" in page
-    assert "Rebond : boîte pleine" in page
     assert "Rebonds" in client.get(campaign.get_backoffice_url()).text
 
 

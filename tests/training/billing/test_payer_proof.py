@@ -13,10 +13,12 @@ from association.finance.models import Invoice
 from association.finance.services.invoices import issue_credit_note
 from association.organisations.models import Organisation
 from association.people.models import Person
+from cms.backoffice.roles import Role
 from tests import factories
 from tests.clock import advance_clock
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.cms.mail.helpers import get_emails_to
+from tests.records import read_actions, read_held, read_thread
 from tests.training.billing.helpers import create_employer, mark_attended, register_employees
 from tests.training.registration.helpers import FEE, create_confirmed_order, create_professional
 from training.billing.models import Fee
@@ -139,7 +141,9 @@ def test_employer_and_invoice_prove_only_the_seats_that_they_are_charged(session
     assert not PayerProof.for_invoice(Invoice.objects.get(person=own.person)).is_ready
 
 
-def test_representative_downloads_a_session_or_a_year_and_the_invoice_its_seats(session, client):
+def test_representative_downloads_a_session_or_a_year_and_the_invoice_its_seats(
+    session, client, staff_client
+):
     hospital, director = create_employer()
     register_employees(hospital, session)
     close(session)
@@ -153,3 +157,20 @@ def test_representative_downloads_a_session_or_a_year_and_the_invoice_its_seats(
     assert client.post(f"{url}?annee={year - 1}").status_code == 404
     client.force_login(create_professional(2).user)
     assert client.post(f"{url}?session={session.pk}").status_code == 404
+    staff_url = reverse("billingdocument:proof", args=[hospital.pk])
+    assert f"{staff_url}?annee={year}" in staff_client(Role.TRAINING_MANAGER).get(staff_url).text
+
+
+def test_record_holds_an_agreement_until_the_session_then_leads_to_the_proofs(session, create_staff_user):
+    manager = create_staff_user(Role.TRAINING_MANAGER)
+    hospital, _ = create_employer()
+    register_employees(hospital, session)
+    [agreement] = issue_to_all(session, "agreement")
+    assert agreement.number in read_held(hospital, manager, "billing_document")[0]
+    assert read_actions(hospital, manager, "paid_seat") == {}
+    close(session)
+    issue_to_all(session, "invoice")
+    assert read_held(hospital, manager, "billing_document") == []
+    assert agreement.number in read_thread(hospital, manager, "billing_document")[0]
+    assert list(read_actions(hospital, manager, "paid_seat")) == ["Justificatifs de formation"]
+    assert read_actions(hospital, create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR), "paid_seat") == {}

@@ -1,0 +1,62 @@
+"""Tests of what a person's record tells of newsletters, and to whom."""
+
+import pytest
+
+from association.involvements.story import Story
+from association.people.services.consents import record_consent
+from cms.backoffice.roles import Role
+from newsletter.audiences.models import Contact
+from newsletter.audiences.services.preferences import record_preference
+from tests.factories import create_person
+from tests.newsletter.sending.factories import add_bounce, create_campaign, create_delivery, create_issue
+from tests.records import read_held, read_thread
+
+pytestmark = pytest.mark.django_db
+
+ADDRESS = "lea@chu.invalid"
+CODES = {"subscription", "subscription_choice", "newsletter_contact", "newsletter"}
+
+
+@pytest.fixture
+def manager(create_staff_user):
+    return create_staff_user(Role.NEWSLETTER_MANAGER)
+
+
+@pytest.fixture
+def contact(newsletter):
+    contact = Contact.objects.create(address=ADDRESS, kind="press", source="Export Brevo")
+    record_preference(subscriber=contact, newsletter=newsletter, is_subscribed=True, source="link")
+    return contact
+
+
+def test_person_has_what_the_contact_with_their_address_has(contact, newsletter, manager, create_staff_user):
+    person = create_person(email=ADDRESS)
+    campaign = create_campaign(create_issue(newsletter), subject="Mars")
+    add_bounce(create_delivery(campaign, ADDRESS, to=contact), "full")
+    create_delivery(campaign, to=create_person())
+    (received,) = read_thread(person, manager, "newsletter")
+    assert received.startswith("Newsletter « Mars » | Rebond : boîte pleine")
+    assert read_held(person, manager, "subscription")[0].startswith(f"Abonnement à « {newsletter} »")
+    assert read_held(person, manager, "newsletter_contact")[0].endswith("Export Brevo")
+    assert not CODES & Story(person, create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)).involvements.keys()
+
+
+def test_shared_mailbox_is_on_nobodys_record(contact, manager):
+    person, _ = create_person(email=ADDRESS), create_person(email=ADDRESS)
+    assert read_held(person, manager, "newsletter_contact") == []
+    assert read_thread(person, manager, "subscription_choice") == []
+
+
+def test_opt_out_ends_the_subscription_and_both_stay_in_the_thread(contact, newsletter, manager):
+    person = create_person(email=ADDRESS)
+    record_preference(subscriber=person, newsletter=None, is_subscribed=False, source="space")
+    assert read_held(person, manager, "subscription") == []
+    assert read_thread(person, manager, "subscription_choice") == [
+        "Désinscription de toutes les newsletters | Mon espace",
+        f"Abonnement à « {newsletter} » | Lien d’une newsletter",
+    ]
+
+
+def test_refused_consent_ends_the_subscription(reader, manager):
+    record_consent(person=reader, purpose="newsletters", given=False, source="space")
+    assert read_held(reader, manager, "subscription") == []
