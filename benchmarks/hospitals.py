@@ -99,7 +99,7 @@ class Network:
         factories.create_affiliation(
             person, hospital, start_on=day - timedelta(days=1), end_on=day + timedelta(days=1)
         )
-        sitting = governance.create_meeting(self.body, offset, "held")
+        sitting = governance.create_meeting(self.body, offset, "closed")
         governance.create_participant(sitting, person=person, organisation=hospital)
         groups.create_invitee(
             groups.create_meeting(self.group, day), person, "on_site", organisation=hospital
