@@ -5,12 +5,19 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from django.contrib.contenttypes.models import ContentType
-from django.db.models import CharField, Q, QuerySet, Value
+from django.db.models import CharField, IntegerField, Q, QuerySet, Value
 from django.db.models.functions import Cast
 from django.urls import reverse
 from django.utils.text import capfirst
 
-from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, get_involvements
+from association.involvements.registry import (
+    Action,
+    Involvement,
+    Reading,
+    Sentence,
+    Topic,
+    get_all_involvements,
+)
 from association.involvements.reversals import Reversal
 from association.involvements.services import can_edit
 from cms.backoffice.log_formatting import describe_action, describe_changes
@@ -42,7 +49,7 @@ class Changes(Involvement[AuditEntry]):
     def filter_by_record(self, rows: QuerySet[AuditEntry], reading: Reading) -> QuerySet[AuditEntry]:
         record = reading.record
         keys = [str(key) for key in (record.pk, *merged_records.get_merged_pks(record))]
-        condition = Q(content_type=ContentType.objects.get_for_model(record), object_id__in=keys)
+        condition = Q(type_id=ContentType.objects.get_for_model(record).pk, object_id__in=keys)
         for name in self.logged_relations:
             related = getattr(record, name)
             options = related.model._meta
@@ -50,14 +57,15 @@ class Changes(Involvement[AuditEntry]):
             if any(map(reading.user.has_perm, permissions)):
                 content_type = ContentType.objects.get_for_model(related.model)
                 related_keys = related.order_by().values(key=Cast("pk", CharField()))
-                condition |= Q(content_type=content_type, object_id__in=related_keys)
-        return rows.filter(condition)
+                condition |= Q(type_id=content_type.pk, object_id__in=related_keys)
+        # Without the cast, SQLite reads the entries of every record of a model, by the index of their type.
+        return rows.alias(type_id=Cast("content_type", IntegerField())).filter(condition)
 
     def filter_readable(self, rows: Any, user: User) -> QuerySet[AuditEntry]:
         return rows.exclude_restricted(user)
 
     def get_repeat_filter(self) -> Q:
-        return Q(action__in=[action for other in get_involvements() for action in other.logged_as])
+        return Q(action__in=[action for other in get_all_involvements() for action in other.logged_as])
 
     def prepare(self, rows: QuerySet[AuditEntry], reading: Reading) -> QuerySet[AuditEntry]:
         return super().prepare(rows, reading).annotate(shows_values=Value(True))
