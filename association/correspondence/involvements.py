@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, cast
 
-from django.db.models import CharField, OuterRef, QuerySet, Subquery, Value
+from django.db.models import CharField, F, OuterRef, QuerySet, Subquery, Value
 from django.db.models.functions import Cast, Concat
 from django.urls import reverse
 from django.utils.html import format_html
@@ -62,9 +62,15 @@ class Notes(CorrespondenceInvolvement):
     label = "Notes"
     topic = Topic.NOTES
     position = 10
+    last_date_label = "Dernière note"
+    absence_label = "Aucune note"
 
     def get_rows(self) -> QuerySet[Correspondence]:
         return Correspondence.objects.filter(kind=Correspondence.Kind.NOTE)
+
+    def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[Correspondence]:
+        notes = self.get_rows().filter(organisations=organisation)
+        return self.filter_readable(notes, user).annotate(day=F(self.start))
 
     def prepare(self, rows: QuerySet[Correspondence], reading: Reading) -> QuerySet[Correspondence]:
         rows = super().prepare(rows, reading)

@@ -14,7 +14,7 @@ from association.finance.customer_accounts import Account, describe_account
 from association.finance.models import Invoice, Payment
 from association.finance.querysets import IS_OWED_BACK, WHOLE_LEDGER_PERMISSION, build_credit, build_is_unpaid
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
-from association.involvements.transitions import get_transition_actions
+from association.involvements.sentences import offer_transitions
 from association.people.models import User
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
@@ -105,7 +105,7 @@ class Invoices(LedgerInvolvement[Invoice]):
         balance = f"Reste {euros(row.outstanding)}, à payer {row.deadline_display}"
         if row.reminded_on:
             balance += f" · dernière relance le {french_date(row.reminded_on)}"
-        actions = get_transition_actions([RecordPaymentView, RemindView], row, reading)
+        actions = offer_transitions("invoice", row, [RecordPaymentView, RemindView], reading)
         return Sentence(text, [*details, balance], status, actions)
 
     def summarise(self, rows: Sequence[Invoice], reading: Reading) -> list[str]:
@@ -156,7 +156,7 @@ class Payments(LedgerInvolvement[Payment]):
         if not row.credit:
             return Sentence(text, details)
         status = status_tag(f"Trop-perçu de {euros(row.credit)}", Tone.WARNING)
-        actions = get_transition_actions([AllocateView, RefundView], row, reading)
+        actions = offer_transitions("payment", row, [AllocateView, RefundView], reading)
         return Sentence(text, details, status, actions)
 
     def summarise(self, rows: Sequence[Payment], reading: Reading) -> list[str]:

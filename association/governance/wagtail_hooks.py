@@ -11,7 +11,6 @@ from association.governance.bodies.backoffice.rule_sets import rule_sets
 from association.governance.bodies.backoffice.seats import seats
 from association.governance.bodies.signatories import get_signatories
 from association.governance.meetings.backoffice import dashboard as meeting_cards  # noqa: F401
-from association.governance.meetings.backoffice import member_attendance as member_attendance
 from association.governance.meetings.backoffice import next_meetings as next_meetings
 from association.governance.meetings.backoffice.viewset import meetings
 from association.governance.meetings.console import links as console_links  # noqa: F401 (registers by being imported)

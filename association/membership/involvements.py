@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
-from association.involvements.transitions import get_transition_actions
+from association.involvements.sentences import offer_transitions
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
 from association.membership.backoffice.requirements import (
@@ -71,7 +71,7 @@ class Memberships(MembershipInvolvement[Membership]):
             details.append(f"Il manque : {format_list(missing)}")
         get_tone = tone_by("status", **STATUS_TONES)
         status = status_tag(row.get_status_display(), get_tone(row))
-        actions = get_transition_actions(RECORD_KEEPING_VIEWS, row, reading)
+        actions = offer_transitions("membership", row, RECORD_KEEPING_VIEWS, reading)
         has_page = row.status in Status.open() and row.status != Status.CANDIDATE
         if has_page and reading.user.has_perm(CHANGE_PERMISSION):
             url = reverse("membership:page_link", args=[row.organisation_id])

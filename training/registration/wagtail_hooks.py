@@ -17,7 +17,6 @@ from training.charter.backoffice.charters import charters
 from training.charter.backoffice.funders import funders
 from training.charter.backoffice.texts import charter_texts, legal_figures, thresholds
 from training.registration.backoffice import dashboard as dashboard
-from training.registration.backoffice import member_attendance as member_attendance
 from training.registration.backoffice import session_dashboard as session_dashboard
 from training.registration.backoffice import untrained_members as untrained_members
 from training.registration.backoffice.registrations import registrations

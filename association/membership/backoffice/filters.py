@@ -10,8 +10,7 @@ from django.utils.text import capfirst
 
 from association.custom_fields.lists import CustomFiltersMixin
 from association.finance.customer_accounts import Account
-from association.membership.backoffice.activities import get_activities
-from association.membership.backoffice.member_list import Scope
+from association.membership.backoffice.member_list import Scope, get_listed_involvements
 from association.membership.models import College, Membership, MembershipRules
 from association.membership.representatives.models import Representative
 from association.membership.representatives.querysets import CONTACT_PROBLEMS
@@ -129,8 +128,9 @@ class MembershipFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.activities = {activity.name: activity for activity in get_activities(self.request.user)}
-        choices = [(name, activity.absence_label) for name, activity in self.activities.items()]
+        listed = get_listed_involvements(self.request.user)
+        self.involvements = {involvement.code: involvement for involvement in listed}
+        choices = [(involvement.code, involvement.absence_label) for involvement in listed]
         self.filters["inactive"].extra["choices"] = choices
         if not self.request.user.has_perm("membership.view_due"):
             del self.filters["unpaid"]
@@ -145,7 +145,7 @@ class MembershipFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
 
     def filter_inactive(self, queryset, name, value):
         day = self.day or today()
-        rows = self.activities[value].get_rows(OuterRef("organisation"))
+        rows = self.involvements[value].get_dated_rows(OuterRef("organisation"), self.request.user)
         return queryset.filter(~Exists(rows.filter(day__range=(day - relativedelta(years=1), day))))
 
     def filter_no_holder(self, queryset, name, value):

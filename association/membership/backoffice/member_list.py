@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Mapping
+from datetime import date
 from decimal import Decimal
 from functools import cache, partial
 from typing import TYPE_CHECKING
 
-from django.db.models import OuterRef, Prefetch, TextChoices
+from django.db.models import OuterRef, Prefetch, Subquery, TextChoices
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
@@ -17,12 +18,13 @@ from wagtail.admin.widgets.button import HeaderButton
 from association.correspondence.entry_points import ListWriteView
 from association.finance.customer_accounts import Account
 from association.finance.models import BankLine
-from association.membership.backoffice.activities import get_activities
+from association.involvements.registry import Involvement, Reading, Topic, get_involvements
 from association.membership.backoffice.requirements import get_missing_requirements
 from association.membership.mail_audiences import MEMBERS
 from association.membership.models import Membership
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
+from association.organisations.models import Organisation
 from association.people.models import Affiliation
 from cms.backoffice.bars import BarPart, SummaryBar
 from cms.backoffice.display import EuroColumn
@@ -93,10 +95,29 @@ def get_credits(user: User) -> dict[int, Decimal | None]:
     return {pk: credits.get(key) for pk, key in Membership.objects.values_list("pk", "organisation")}
 
 
+def get_listed_involvements(user: User) -> list[Involvement]:
+    """Return the involvements that give the user a column, and a choice of the filter « Depuis un an »."""
+    reading = Reading(Organisation(), user)
+    listed = [
+        involvement
+        for involvement in get_involvements()
+        if involvement.last_date_label and involvement.is_readable(reading)
+    ]
+    return sorted(listed, key=lambda involvement: Topic.values.index(involvement.topic))
+
+
+def get_last_dates(involvement: Involvement, user: User) -> dict[int, date | None]:
+    """Return the latest date of an involvement, by membership, in one query."""
+    rows = involvement.get_dated_rows(OuterRef("organisation"), user)
+    latest = rows.order_by("-day").values("day")[:1]
+    return dict(Membership.objects.order_by().values_list("pk", Subquery(latest)))
+
+
 def get_computed_columns(user: User) -> list[tuple[str, Accessor]]:
     """Return the columns that count or date the rows of other tables, as they are today."""
     sources: list[tuple[str, Callable[[], Mapping[int, object]]]] = [
-        (activity.heading, activity.get_last_dates) for activity in get_activities(user)
+        (involvement.last_date_label, partial(get_last_dates, involvement, user))
+        for involvement in get_listed_involvements(user)
     ]
     if user.has_perm("people.view_person"):
         sources.insert(0, ("Personnes en poste", count_people))

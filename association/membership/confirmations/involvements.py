@@ -9,7 +9,7 @@ from django.utils.html import format_html
 from django.utils.text import capfirst
 
 from association.involvements.registry import Line, Reading, Sentence, register
-from association.involvements.transitions import get_transition_actions
+from association.involvements.sentences import offer_transitions
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
 from association.membership.involvements import MembershipInvolvement
@@ -83,7 +83,7 @@ class Confirmations(MembershipInvolvement[Confirmation]):
                 request = format_html("{} à {}", request, link_to_record(row.recipient))
             details.append(request)
         status = status_tag(confirmations.format_progress(row), confirmations.get_progress_tone(row))
-        actions = get_transition_actions([confirmations.SettleRemarksView], row, reading)
+        actions = offer_transitions("confirmation", row, [confirmations.SettleRemarksView], reading)
         return Sentence(self.name_confirmation(row, reading), details, status, actions)
 
     def summarise(self, rows: Sequence[Confirmation], reading: Reading) -> list[str]:

@@ -11,7 +11,7 @@ from association.finance.customer_accounts import Account
 from association.finance.involvements import VIEW_PERMISSION, describe_absorbed, describe_owed
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
-from association.involvements.transitions import get_transition_actions
+from association.involvements.sentences import offer_transitions
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
 from association.membership.models import Due
@@ -41,7 +41,7 @@ class DueInvolvement(Involvement[Due]):
         if row.paid and row.outstanding:
             details.append(f"Reçu {euros(row.paid)}, reste {euros(row.outstanding)}")
         status = status_tag(format_state(row), get_due_tone(row))
-        return Sentence(text, details, status, get_transition_actions([CallDueView], row, reading))
+        return Sentence(text, details, status, offer_transitions("due", row, [CallDueView], reading))
 
 
 @register

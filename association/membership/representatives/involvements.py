@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils.html import format_html, format_html_join
 
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
-from association.involvements.transitions import get_transition_actions
+from association.involvements.sentences import offer_transitions
 from association.membership.representatives.models import Representative
 from association.membership.representatives.querysets import CONTACT_PROBLEMS
 from association.organisations.involvements import format_period, join_parts
@@ -46,7 +46,9 @@ class Representatives(Involvement[Representative]):
         details = [self.format_contact(row, reading), format_period(row)]
         if row.decision:
             details.append(f"Désigné par : {row.decision}")
-        actions = get_transition_actions(representative_actions.REPRESENTATIVE_ACTION_VIEWS, row, reading)
+        actions = offer_transitions(
+            "representative", row, representative_actions.REPRESENTATIVE_ACTION_VIEWS, reading
+        )
         return Sentence(
             self.name_term(row, reading), list(filter(None, details)), format_status(row), actions
         )

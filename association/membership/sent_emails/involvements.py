@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from django.contrib.contenttypes.models import ContentType
-from django.db.models import Q, QuerySet
+from django.db.models import OuterRef, Q, QuerySet
 from django.utils.html import format_html
 
 from association.correspondence import access
@@ -35,6 +35,8 @@ class SentEmails(Involvement[Message]):
     organisation = ("recipient_id",)
     includes_sites = False
     start = "created_at"
+    last_date_label = "Dernier e-mail"
+    absence_label = "Aucun e-mail envoyé"
 
     def is_readable(self, reading: Reading) -> bool:
         if reading.is_person:
@@ -54,6 +56,10 @@ class SentEmails(Involvement[Message]):
         shown = record.correspondence.all().visible_to(reading.user)
         references = shown.order_by().values_list(build_reference("pk"))
         return rows.filter(~Q(related_record__in=references) | HAS_FAILED)
+
+    def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[Message]:
+        """Count the e-mails of every kind, since the list shows only a date."""
+        return get_sent_messages(organisation)
 
     def prepare(self, rows: QuerySet[Message], reading: Reading) -> QuerySet[Message]:
         return rows.defer("text", "html")
