@@ -124,7 +124,7 @@ def write_member_list(folder: Path, director, assistant, clinic) -> Path:
         "Adresse": ["1 rue des Essais", "2 rue du Val", "3 allée du Parc"],
         "CP": ["09200", "09000", "31000"],
         "Ville": ["ST GIRONS", "L HERM", "Toulouse"],
-        "Téléphone": ["05 36 49 00 10", "", ""],
+        "Standard": ["05 36 49 00 10", "", ""],
         "Directeur": ["Anne VIDAL", "poste vacant", "Marc PETIT"],
         "Mail direction": [director.email, "direction@val.invalid", clinic.email],
         "Assistante": ["Léa Roux", "", ""],
