@@ -1,5 +1,6 @@
 """Back-office list, edit form and detail page of working groups."""
 
+from django.db.models import prefetch_related_objects
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
@@ -10,6 +11,7 @@ from wagtail.admin.widgets.button import HeaderButton
 from association.groups.backoffice import group_actions
 from association.groups.backoffice.action_items import ActionItemView, build_actions_section
 from association.groups.backoffice.filters import GroupFilterSet
+from association.groups.backoffice.group_summary import build_leads_section, build_next_meeting_section
 from association.groups.backoffice.join_requests import AnswerJoinRequestView, build_join_request_sections
 from association.groups.backoffice.meetings import get_meeting_tone
 from association.groups.backoffice.writing import WriteToGroupView
@@ -150,7 +152,13 @@ class GroupInspectView(RecordInspectView):
     def get_sections(self):
         group = self.object
         user = self.request.user
-        sections = [
+        prefetch_related_objects(group.leads, "person__emails")
+        sections = [build_leads_section(group, user)]
+        if user.has_perm("groups.view_groupmeeting"):
+            sections.append(build_next_meeting_section(group, user))
+        if user.has_perm("groups.change_workinggroup"):
+            sections += build_join_request_sections(group)
+        sections.append(
             self.build_fields_section(
                 "Informations générales",
                 [
@@ -162,9 +170,7 @@ class GroupInspectView(RecordInspectView):
                     ("Page publique", format_public_page),
                 ],
             )
-        ]
-        if user.has_perm("groups.change_workinggroup"):
-            sections = [*build_join_request_sections(group), *sections]
+        )
         if user.has_perm("groups.view_grouprole"):
             sections += self.get_people_sections()
         if user.has_perm("groups.view_groupmeeting"):

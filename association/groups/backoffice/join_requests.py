@@ -14,7 +14,7 @@ from association.people.models import User
 from cms.backoffice import dashboard
 from cms.backoffice.display import link, mailto
 from cms.backoffice.transitions import ActionView
-from cms.backoffice.views.inspection import TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, TableSection
 from cms.core.french import french_date
 
 
@@ -68,7 +68,7 @@ def build_join_request_sections(group: WorkingGroup) -> list[TableSection]:
         for join_request in group.join_requests.pending()
     ]
     headings = ["Personne", "Adresse e-mail", "Date", "Actions"]
-    return [TableSection("Demandes en attente", headings, rows)] if rows else []
+    return [TableSection("Demandes en attente", headings, rows, tab=SUMMARY_TAB)] if rows else []
 
 
 @dashboard.register(permission="groups.change_workinggroup")

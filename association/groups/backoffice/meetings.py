@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 
@@ -172,13 +173,7 @@ class MeetingInspectView(RecordInspectView):
         ]
 
     def totals(self) -> list[tuple[str, str]]:
-        rows = [row for row in self.invitees if row.invited_at]
-        answers = [row.answer for row in rows]
-        answer_counts = [
-            (ANSWER_TOTAL_LABELS[value], answers.count(value)) for value in Invitee.Answer.values
-        ]
-        counts = [("Invités", len(rows)), *answer_counts, ("Sans réponse", answers.count(""))] if rows else []
-        totals = [(label, str(number)) for label, number in counts if number or label == "Invités"]
+        totals = [(label, str(number)) for label, number in count_answers(self.invitees)]
         if self.object.state == State.HELD:
             totals.append(("Présence", format_attendance(row.presence for row in self.invitees)))
         return totals
@@ -199,6 +194,15 @@ class MeetingInspectView(RecordInspectView):
         return TableSection(
             "Invités et présents", headings, rows, "La liste sera établie à l’envoi de la convocation."
         )
+
+
+def count_answers(invitees: Iterable[Invitee]) -> list[tuple[str, int]]:
+    """Return the label and the number of the people invited, then of each answer that somebody gave."""
+    answers = [row.answer for row in invitees if row.invited_at]
+    counts = [("Invités", len(answers))]
+    counts += [(ANSWER_TOTAL_LABELS[value], answers.count(value)) for value in Invitee.Answer]
+    counts.append(("Sans réponse", answers.count("")))
+    return [(label, number) for label, number in counts if number]
 
 
 def format_invitation(invitee: Invitee) -> str:

@@ -74,6 +74,11 @@ class AddRoleView(term_actions.BaseStartTermView):
         "plus d’un mois.",
     ]
 
+    def get_initial(self):
+        initial = super().get_initial()
+        role = self.request.GET.get("role")
+        return initial | {"role": role} if role in Role.values else initial
+
 
 class EndRoleView(term_actions.BaseEndTermView):
     terms = roles
