@@ -25,7 +25,7 @@ from association.meetings.models import DatePollInvitee
 from association.people.models import User
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
-from cms.core.french import french_date
+from cms.core.french import elide, french_date
 
 VIEW_MEETINGS = "governance.view_meeting"
 
@@ -156,10 +156,12 @@ def _describe_attendees(row: Participant, reading: Reading) -> list[str]:
     attendees = format_html_join(", ", "{}", ((name,) for name in names))
     if not convened or convened in names:
         return [] if reading.is_person else [attendees]
+    preposition = elide("de", row.person).removesuffix(str(row.person))
+    replaced = format_html("{}{}", preposition, convened)
     if not reading.is_person:
-        return [format_html("{}, à la place de {}", attendees, convened)]
+        return [format_html("{}, à la place {}", attendees, replaced)]
     if has_sat(row, reading):
-        return [format_html("À la place de {}", convened)]
+        return [format_html("À la place {}", replaced)]
     return [format_html("À sa place : {}", attendees)]
 
 
