@@ -15,8 +15,7 @@ from association.groups.models import Action as ActionItem
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
 from association.groups.permissions import MEETING_DETAILS_PERMISSIONS
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
-from association.involvements.sentences import describe_period
-from association.involvements.transitions import get_transition_actions
+from association.involvements.sentences import describe_period, offer_transitions
 from association.involvements.year import Year, YearFacts
 from association.people.models import Affiliation
 from cms.backoffice.display import Tone, link_to_record, status_tag
@@ -107,7 +106,7 @@ class GroupRoles(Involvement[GroupRole]):
             _describe_role(row, reading),
             details=[describe_period(row.start_on, row.last_day)],
             status=status_tag("À venir", Tone.INFO) if row.start_on > today() else "",
-            actions=get_transition_actions([EndRoleView], row, reading),
+            actions=offer_transitions("grouprole", row, [EndRoleView], reading),
         )
 
     def summarise(self, rows: Sequence[GroupRole], reading: Reading) -> list[str]:

@@ -18,8 +18,7 @@ from association.involvements.registry import (
     declare_no_involvement,
     register,
 )
-from association.involvements.sentences import describe_period
-from association.involvements.transitions import get_transition_actions
+from association.involvements.sentences import describe_period, offer_transitions
 from association.involvements.year import Year, YearFacts
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import ends_after_q, today
@@ -63,7 +62,7 @@ class Mandates(Involvement[Mandate]):
             _describe_mandate(row, reading),
             details=[period],
             status=status_tag("À venir", Tone.INFO) if row.start_on > today() else "",
-            actions=get_transition_actions(views, row, reading),
+            actions=offer_transitions("mandate", row, views, reading),
         )
 
     def describe_end(self, row: Mandate, reading: Reading) -> Sentence:

@@ -17,7 +17,7 @@ from association.involvements.registry import (
     declare_no_involvement,
     register,
 )
-from association.involvements.transitions import get_transition_actions
+from association.involvements.sentences import offer_transitions
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import today
 from cms.core.french import french_date
@@ -157,7 +157,7 @@ class DecisionsToCarryOut(Involvement[Resolution]):
             format_html("Responsable d’une décision : {}", link_to_record(row, row.name_in_messages)),
             details=details,
             status=status,
-            actions=get_transition_actions([MarkCarriedOutView], row, reading),
+            actions=offer_transitions("resolution", row, [MarkCarriedOutView], reading),
         )
 
     def summarise(self, rows: Sequence[Resolution], reading: Reading) -> list[str]:
