@@ -27,7 +27,7 @@ pytestmark = pytest.mark.django_db
 MESSAGE = {"subject": "Journée d’été & <b>", "body": "Venez <nombreux>.", "roles": "holder"}
 
 
-TABS = ["Résumé", "Représentants", "Adhésion", "Cotisations et factures", "Offre de soins", "Participation"]
+TABS = ["Résumé", "En cours", "Fiche"]
 
 
 def make_member(name, email=None, **fields):
@@ -60,7 +60,6 @@ def test_membership_url_leads_to_one_page_with_its_people_and_former_memberships
     page = get_html(response)
     for text in ("anne@clinique.invalid", "05 61 00 00 01", "Infirmière", "Dissolution", "Suspendre"):
         assert text in page
-    assert "Ancien cadre" not in page
     people = backoffice_client.get(reverse("person:index"), {"organisation": organisation.pk}).context[
         "object_list"
     ]
@@ -84,25 +83,25 @@ def test_page_and_list_hide_what_the_role_may_not_view(staff_client):
     assert not [text for text in ("anne@", "délicat", "Signatures", "Reste dû") if text in page]
     page = get_html(staff_client(Role.TRAINING_MANAGER).get(reverse("membership:index")))
     assert "anne@" in page
-    assert not [text for text in ("Reste dû", "Impayés", "Dernière note", "Écrire à") if text in page]
+    assert not [text for text in ("Reste dû", "Impayés", "Dernier e-mail", "Écrire à") if text in page]
 
 
 def test_heavy_tabs_are_built_on_request_with_or_without_script(client, deferred_tabs):
     organisation = create_membership().organisation
-    invoice = create_invoice(organisation=organisation)
+    action_url = reverse("membership:change-college", args=[organisation.memberships.get().pk])
     url = organisation.get_backoffice_url()
     client.force_login(factories.UserFactory(is_superuser=True))
     page = client.get(url)
     assert [tab.label for tab in page.context["tabs"]] == TABS
-    assert invoice.number not in page.text
-    assert f'href="{url}?onglets=tous#onglet-cotisations-et-factures"' in page.text
+    assert action_url not in page.text
+    assert f'href="{url}?onglets=tous#onglet-en-cours"' in page.text
 
     whole = client.get(url, {"onglets": "tous"})
-    assert invoice.number in whole.text
+    assert action_url in whole.text
     assert "data-deferred-tab" not in whole.text
 
     panels = client.get(url, {"onglets": "tous"}, headers={"X-Requested-With": "XMLHttpRequest"})
-    assert invoice.number in panels.text
+    assert action_url in panels.text
     assert [tab.label for tab in panels.context["tabs"]] == TABS[1:]
 
 
