@@ -152,6 +152,6 @@ def get_submission_steps(year: Year) -> dict[int, YearFacts]:
     facts = {}
     for member, submissions in year.group(pending.order_by("collection"), "organisation_id").items():
         collections = dict.fromkeys(submission.collection for submission in submissions)
-        steps = [f"Transmettre ses données pour « {collection} »." for collection in collections]
+        steps = [f"Transmettre ses données pour « {collection} »." for collection in collections]
         facts[member] = YearFacts(Chapter.BOARDS, next_steps=steps)
     return facts

@@ -7,7 +7,7 @@ from collections.abc import Collection
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import F, QuerySet
+from django.db.models import F, Q, QuerySet
 
 from association.groups.models import GroupRole, Invitee, WorkingGroup
 from association.involvements.year import Chapter, Year, YearFacts
@@ -18,7 +18,9 @@ ROW_HEADING = "Groupe"
 
 
 def get_role_facts(year: Year) -> dict[int, YearFacts]:
-    roles = GroupRole.objects.excluding_guests().filter(year.overlap_filter)
+    employees = Affiliation.objects.filter(organisation__in=year.owners).values("person")
+    may_count = Q(organisation__in=year.owners) | Q(organisation=None, person__in=employees)
+    roles = GroupRole.objects.excluding_guests().filter(year.overlap_filter, may_count)
     posts = Affiliation.objects.filter(
         year.overlap_filter, person__in=roles.filter(organisation=None).values("person")
     )
@@ -64,9 +66,7 @@ def _tell_roles(roles: list[GroupRole], has_groups: bool) -> YearFacts:
         people = f"{format_count(person_count, 'personne')} {agree(person_count, 'a', 'ont')}"
         facts.sentences.append(f"{people} fait partie de {format_count(len(names), 'groupe')}.")
     elif has_groups:
-        facts.next_steps.append(
-            "Proposer un professionnel pour un groupe de travail, si un sujet la concerne."
-        )
+        facts.next_steps.append("Proposer un professionnel pour l’un des groupes de travail.")
     return facts
 
 

@@ -23,7 +23,7 @@ kinds.register(
     "membership.year_statement",
     "Votre année avec le réseau",
     permission="membership.view_membership",
-    resend_advice="Envoyez le lien de sa page depuis la fiche de l’adhérent : le relevé s’y télécharge.",
+    resend_advice="Envoyez le lien de sa page depuis la fiche de l’adhérent : le relevé s’y télécharge.",
 )
 kinds.register("membership.proposal_answer", "Réponse à une proposition de modification")
 kinds.register(

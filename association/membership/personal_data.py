@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 #: The policy for records of what an organisation did through a person acting on its behalf.
 ASSOCIATION_RECORD_POLICY = {
     "purpose": PROCESSING_PURPOSE,
-    "retention": "Sans limite : registres de l’association",
+    "retention": "Sans limite : registres de l’association",
     "erasure": Erasure.KEEP,
     "reason": (
         "Cette information concerne la vie de l’association et engage l’organisation, "
@@ -51,7 +51,7 @@ def end_representations(rows: QuerySet, subject: Subject) -> None:
 
 declare_table(
     "membership.Representative",
-    "Représentation d’une organisation : qualité, dates, décision",
+    "Représentation d’une organisation : qualité, dates, décision",
     **ASSOCIATION_RECORD_POLICY,
     person=("person",),
     active_filter=active_until("end_on"),
@@ -138,7 +138,7 @@ declare_retention(
     "membership.proposals",
     "Propositions refusées ou retirées",
     months=6,
-    basis="Six mois : durée utile pour répondre à une réclamation",
+    basis="Six mois : durée utile pour répondre à une réclamation",
     find_expired=lambda cutoff: ChangeProposal.objects.filter(
         Q(state=ChangeProposal.State.DECLINED, decided_at__lt=cutoff)
         | Q(state=ChangeProposal.State.WITHDRAWN, proposed_at__lt=cutoff)
@@ -146,7 +146,7 @@ declare_retention(
 )
 declare_retention(
     "membership.year_statements",
-    "Relevés « Votre année avec le réseau »",
+    "Relevés « Votre année avec le réseau »",
     months=60,
     basis="Durée utile pour vérifier un relevé remis à l’autorité de santé",
     find_expired=lambda cutoff: IssuedDocument.objects.filter(kind=YEAR_STATEMENT.code, issued_on__lt=cutoff),

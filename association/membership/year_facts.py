@@ -37,7 +37,7 @@ def _describe_membership(membership: Any) -> list[str]:
     if membership.active_from != UNKNOWN_DATE:
         text += f" {format_since(membership.active_from)}"
     if membership.college_name:
-        text += f", dans le collège « {membership.college_name} »"
+        text += f", dans le collège « {membership.college_name} »"
     sentences = [f"{text}."]
     if membership.ended_on:
         sentences.append(f"Son adhésion prend fin le {french_date(membership.last_day)}.")
@@ -49,7 +49,7 @@ def _describe_former_membership(membership: Any) -> list[str]:
     if membership.active_from != UNKNOWN_DATE:
         text += f", {format_since(membership.active_from)}"
     if membership.merged_into:
-        return [f"{text}.", f"Elle a ensuite fusionné dans « {membership.merged_into} »."]
+        return [f"{text}.", f"Elle a ensuite fusionné dans « {membership.merged_into} »."]
     return [f"{text}."]
 
 
@@ -82,5 +82,5 @@ def get_signature_steps(year: Year, current: QuerySet[SigningLink]) -> dict[int,
     link: Any
     for link in links.order_by("campaign"):
         steps = facts.setdefault(link.member, YearFacts(Chapter.MEMBERSHIP)).next_steps
-        steps.append(f"Signer la nouvelle version d’un texte du réseau : {link.campaign.text}.")
+        steps.append(f"Signer la nouvelle version d’un texte du réseau : {link.campaign.text}.")
     return facts

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 from itertools import accumulate, pairwise
 from statistics import mean
 
+from association.organisations.models import Organisation
 from association.records.working_days import is_working_day
 from care.models import DirectoryContact, TumorBoard
 from cms.core.dated import today
@@ -92,6 +93,18 @@ def create_activity(staff):
             activity_services.publish_when_due(min(on + timedelta(days=5), today()))
     _create_difference([meeting for meeting in recent if meeting[0] == min(late)], last - 2, contact, staff)
     activity_services.raise_alerts()
+    _give_board_to_member(boards - late - set(troubled))
+
+
+def _give_board_to_member(reporting):
+    """Have a member organise one board, so that its yearly statement shows activity beside the median.
+
+    It is a 3C, because the hospitals that are members are real ones.
+    """
+    boards = TumorBoard.objects.filter(pk__in=reporting, centre__in=Organisation.objects.members())
+    board = boards.order_by("pk").first()
+    if is_full_size() and board:
+        TumorBoard.objects.filter(pk=board.pk).update(organisation=board.centre)
 
 
 def _create_difference(meetings, number, contact, staff):

@@ -93,7 +93,7 @@ def _tell_training(seats: list[Any], names: dict[int, str], has_offer: bool) -> 
         facts.rows[title] = cells
     if seats:
         facts.coverage.append(
-            "Les participants sont comptés : un employeur ne lit que les noms qu’il connaît déjà."
+            "Seul l’exemplaire des représentants donne des noms, pour les places facturées à l’organisation."
         )
     return facts
 

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from association.membership.year_statement.statements import Section, Statement
 
 TITLE = "Votre année avec le réseau"
-MAX_PRINTED_ROWS = 10
+MAX_PRINTED_ROWS = 12
 MAX_PRINTED_NAMES = 4
 
 
@@ -36,7 +36,7 @@ def get_statement_data(statement: Statement) -> dict:
         "reference": f"Réf. {organisation.reference}",
         "name": str(organisation),
         "address": ", ".join(organisation.address_lines),
-        "numbers": " · ".join(f"N° {name} : {number}" for name, number in numbers.items() if number),
+        "numbers": " · ".join(f"N° {name} : {number}" for name, number in numbers.items() if number),
         "period": statement.period,
         "scope": statement.scope,
         "is_extract": bool(statement.omitted),

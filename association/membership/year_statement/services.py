@@ -62,7 +62,7 @@ def issue_statement(*, statement: Statement) -> IssuedDocument:
     organisation = statement.organisation
     edition = statement.edition
     if not get_members(edition.year).filter(pk=organisation.pk).exists():
-        raise BusinessRuleError(f"« {organisation} » n’a pas d’adhésion à attester pour {edition.year}.")
+        raise BusinessRuleError(f"« {organisation} » n’a pas d’adhésion à attester pour {edition.year}.")
     return issue_if_changed(
         kind=YEAR_STATEMENT,
         record=organisation,

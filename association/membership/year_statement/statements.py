@@ -64,6 +64,15 @@ class Section:
         ]
         return replace(self, rows=rows)
 
+    @property
+    def labelled_rows(self) -> list[tuple[Cell, list[tuple[str, Cell]]]]:
+        """Each label with the (heading, text) of its filled cells, for a list that fits a phone."""
+        rows = []
+        for label, *cells in self.as_text.rows:
+            pairs = zip(self.headings[1:], cells, strict=True)
+            rows.append((label, [(heading, cell) for heading, cell in pairs if cell != EMPTY_CELL]))
+        return rows
+
 
 @dataclass
 class Statement:
@@ -73,6 +82,7 @@ class Statement:
         scope: The sentences that say which other organisations are counted with it.
         omitted: The codes of the involvements that were not asked.
         has_restricted_columns: Whether it is for a representative.
+        has_left: Whether it is no longer a member, and so has nothing left to do.
     """
 
     organisation: Organisation
@@ -81,6 +91,7 @@ class Statement:
     omitted: frozenset[str]
     facts: list[YearFacts] = field(default_factory=list)
     has_restricted_columns: bool = False
+    has_left: bool = False
 
     def keep_only(self, chapter: Chapter) -> Statement:
         return replace(self, facts=[facts for facts in self.facts if facts.chapter == chapter])
@@ -111,6 +122,8 @@ class Statement:
 
     @property
     def next_steps(self) -> list[str]:
+        if self.has_left:
+            return []
         return [step for facts in self.facts for step in facts.next_steps]
 
     @property
@@ -156,7 +169,9 @@ def get_statements(
         if involvement.code not in omitted:
             for key, facts in involvement.get_year_facts(year).items():
                 statements[key].facts.append(facts)
-    for statement in statements.values():
+    current = set(Organisation.objects.members().filter(pk__in=members).values_list("pk", flat=True))
+    for key, statement in statements.items():
+        statement.has_left = key not in current
         statement.facts.sort(key=lambda facts: Chapter.values.index(facts.chapter))
     return list(statements.values())
 
@@ -190,7 +205,7 @@ def _find_owners(
                 if merger.organisation_id in entities:
                     continue
                 absorbed = (
-                    f"« {merger.organisation} », organisation absorbée le {french_date(merger.ended_on)}"
+                    f"« {merger.organisation} », organisation absorbée le {french_date(merger.ended_on)}"
                 )
                 if merger.ended_on > last_day:
                     scopes[member].append(f"De {absorbed}, seuls les sites repris sont comptés.")

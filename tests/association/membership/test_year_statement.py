@@ -117,6 +117,7 @@ def test_sites_count_for_their_entity_and_an_absorbed_member_from_the_year_of_th
     statements = get_statements(get_members(last_year).order_by("pk"), last_year)
     assert [statement.figures["Réunions de groupes"] for statement in statements] == [2, 1, 1]
     assert len(statements[0].scope) == 3
+    assert [bool(statement.next_steps) for statement in statements] == [True, False, False]
     assert "Nous attestons" not in get_text(late.organisation, last_year)
     assert list(get_members(last_year + 1)) == [hospital]
 
@@ -161,13 +162,13 @@ def test_presence_at_a_meeting_is_told_and_an_absence_is_not():
 
 
 def test_pdf_says_what_it_leaves_out_of_long_lists(hospital, last_year):
-    groups = [factories.create_working_group() for _ in range(12)]
+    groups = [factories.create_working_group() for _ in range(14)]
     for group in [*groups, *groups[:1] * 5]:
         factories.create_group_role(group, organisation=hospital)
     sections = get_statement_data(get_statement(hospital, last_year))["sections"]
     [section] = [section for section in sections if section["rows"]]
-    assert "17 personnes ont fait partie de 12 groupes." in section["sentences"]
-    assert len(section["rows"]) == 10
+    assert "19 personnes ont fait partie de 14 groupes." in section["sentences"]
+    assert len(section["rows"]) == 12
     assert section["rows"][0][1].endswith(" et 2 autres")
     assert "omet 2 lignes" in section["notes"][0]
 
@@ -254,5 +255,6 @@ def test_representative_downloads_only_that_of_their_member(hospital, client):
     factories.create_representative(person, hospital)
     client.force_login(person.user)
     urls = [reverse("espace_organisation_detail", args=[row.pk]) for row in (hospital, other)]
+    assert "?releve" in client.get(urls[0]).text
     assert [client.post(f"{url}?releve").status_code for url in urls] == [200, 404]
     assert client.post(f"{urls[0]}attestation/").url == f"{urls[0]}#annee"

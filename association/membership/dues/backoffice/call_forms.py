@@ -162,7 +162,7 @@ class CallForm(DeadlineForm):
 
     def __init__(self, *args: Any, year: int, waiting: list[Due], ready: list[Due], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        label = f"Envoyer aussi « Votre année avec le réseau » de {get_year_sent_with_call(year)}"
+        label = f"Envoyer aussi « Votre année avec le réseau » de {get_year_sent_with_call(year)}"
         self.fields["with_statements"].label = label
         self.fields["dues"].choices = [(due.pk, str(due.membership)) for due in waiting]  # type: ignore[attr-defined]
         # A callable is not compared with what was displayed: the hash of the preview does that.

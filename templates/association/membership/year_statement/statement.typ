@@ -26,17 +26,19 @@
 #note(data.scope)
 #if data.is_extract [*Extrait~: le relevé complet est sur la page de l’organisation auprès du réseau.*]
 
-#for section in data.sections {
+// A short table is not split between two pages.
+#let chapter(section) = block(above: 14pt, width: 100%, breakable: section.rows.len() > 5, {
   heading(level: 2, section.heading)
   par(section.sentences.join(" "))
   if section.rows.len() > 0 {
     set text(size: 8.5pt)
     set par(leading: 0.5em)
-    // Each column gets a share of the width that grows with its longest text.
+    // A column of short texts takes the width that it needs, and the others share the rest.
     let widths = range(section.headings.len()).map(index => {
-      let longest = calc.max(section.headings.at(index).len(), ..section.rows.map(row => row.at(index).len()))
-      calc.clamp(longest, 16, 80) * 1fr
+      let longest = calc.max(..section.rows.map(row => row.at(index).len()))
+      if longest > 26 { calc.min(longest, 90) * 1fr } else { auto }
     })
+    if widths.all(width => width == auto) { widths = widths.map(_ => 1fr) }
     block(above: 6pt, table(
       columns: widths,
       align: left + top,
@@ -46,15 +48,22 @@
     ))
   }
   note(section.notes)
+})
+#let chapters = data.sections.map(chapter)
+#if data.next_steps.len() > 0 {
+  chapters.push([
+    == Prochaines étapes
+    #list(..data.next_steps)
+  ])
 }
 
-#if data.next_steps.len() > 0 [
-  == Prochaines étapes
-  #list(..data.next_steps)
-]
+// The last chapter stays with the signature, which must not be alone on its page.
+#let last = chapters.pop()
+#chapters.join()
+#block(above: 14pt, breakable: false, sticky: true, last)
 
 #block(above: 16pt, breakable: false, grid(
-  columns: (1fr, 72mm),
+  columns: (1fr, 64mm),
   column-gutter: 8mm,
   [
     Fait le #data.day, pour servir et valoir ce que de droit.

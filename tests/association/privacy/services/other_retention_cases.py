@@ -112,10 +112,8 @@ def statements(bounds):
 def year_statements(bounds):
     organisation = create_row("organisations.Organisation")
     expired, kept = (
-        organisation.issued_documents.create(
-            kind="membership.year_statement", version=version, issued_on=issued_at.date()
-        )
-        for version, issued_at in enumerate((bounds.expired_at, bounds.kept_at), start=1)
+        organisation.issued_documents.create(kind="membership.year_statement", version=version, issued_on=day)
+        for version, day in enumerate((bounds.expired_on, bounds.kept_on), start=1)
     )
     return Case([expired], [kept, organisation])
 
