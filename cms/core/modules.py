@@ -14,7 +14,7 @@ While a module is off:
 
 To link from one module to another, check a permission, or call `link_if_allowed()` or `is_enabled()`. To add
 a module, add it to `Module`, `DESCRIPTIONS`, `PACKAGES` and `MAIL_KINDS`, then to `SAMPLES` in
-`tests/project/test_modules.py`. Tests have every module on, unless they use the `switch_off` fixture.
+`tests/project/test_modules.py`. Tests have every module on, unless they use the `disable_modules` fixture.
 """
 
 from __future__ import annotations

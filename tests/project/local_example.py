@@ -69,6 +69,20 @@ def check_menu_and_permissions() -> None:
         assert (client.get(url).status_code == 200) == is_allowed
 
 
+def check_record() -> None:
+    person = factories.create_person()
+    loan = Loan.objects.create(equipment="Borne", borrower=person, due_on=date(2020, 1, 1))
+    for role, is_allowed in ((Role.MEMBERSHIP_ADMINISTRATOR, True), (Role.TRAINING_MANAGER, False)):
+        user = factories.UserFactory()
+        grant_role(user=user, role=role, by=None)
+        client = Client()
+        client.force_login(user)
+        response = client.get(person.get_backoffice_url())
+        assert response.status_code == 200
+        assert ("Borne" in response.text) == is_allowed
+    loan.delete()
+
+
 def check_merge_exports_and_erasure() -> None:
     survivor = factories.create_person()
     absorbed = factories.create_person()
@@ -101,5 +115,6 @@ def main() -> None:
     install()
     check_pages_and_styles()
     check_menu_and_permissions()
+    check_record()
     check_merge_exports_and_erasure()
     check_email_and_pdf()
