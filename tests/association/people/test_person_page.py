@@ -54,7 +54,7 @@ def test_every_role_reaches_all_its_actions_with_five_in_sight(client, create_st
 
 
 def test_buttons_beyond_the_fifth_go_to_the_fields(admin_client, person, monkeypatch):
-    added = [Button(f"Prêt {number}", url=f"/admin/pret/{number}/") for number in range(5)]
+    added = [Button(f"Prêt {number}", url=f"/admin/pret/{number}/", icon_name="plus") for number in range(5)]
     monkeypatch.setattr(detail_buttons, "_providers", [*detail_buttons._providers, lambda *_: added])
     page = admin_client.get(person.get_backoffice_url())
     assert len(get_actions_in_sight(page)) == 5
