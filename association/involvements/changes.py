@@ -27,7 +27,7 @@ from cms.core.french import french_time
 from cms.core.models import AuditEntry
 
 if TYPE_CHECKING:
-    from association.people.models import User
+    from django.contrib.auth.models import _User as User
 
 
 class Changes(Involvement[AuditEntry]):

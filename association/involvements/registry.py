@@ -30,8 +30,9 @@ from cms.core.dated import ends_after_q, today
 from cms.core.modules import is_available
 
 if TYPE_CHECKING:
+    from django.contrib.auth.models import _User as User
+
     from association.involvements.year import Year, YearFacts
-    from association.people.models import User
 
 PERSON = "people.Person"
 ORGANISATION = "organisations.Organisation"

@@ -18,7 +18,7 @@ from cms.core.models import AuditEntry
 from cms.forms.views import acquire_edit_lock
 
 if TYPE_CHECKING:
-    from association.people.models import User
+    from django.contrib.auth.models import _User as User
 
 
 def can_edit(record: Any, user: User) -> bool:

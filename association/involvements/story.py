@@ -28,7 +28,7 @@ from association.involvements.registry import (
 from cms.core.dated import get_last_day, today
 
 if TYPE_CHECKING:
-    from association.people.models import User
+    from django.contrib.auth.models import _User as User
 
 #: The time of a row that has only a date. It comes before the other rows of its day.
 NO_TIME = datetime.min.replace(tzinfo=UTC)
