@@ -20,7 +20,7 @@ from association.correspondence.views import WriteMixin, file_response
 from association.organisations.models import Organisation
 from association.people.models import Person
 from cms.backoffice.display import link, status_tag
-from cms.backoffice.mail.sections import get_message_tone
+from cms.backoffice.mail.tones import get_message_tone
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.base import AuthenticatedRequest
 from cms.backoffice.views.inspection import TableSection

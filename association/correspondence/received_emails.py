@@ -11,6 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from email import message_from_bytes, policy
+from email.errors import CloseBoundaryNotFoundDefect
 from email.message import EmailMessage
 from typing import TYPE_CHECKING, cast
 
@@ -30,8 +31,9 @@ UNREADABLE_MESSAGE = (
     "Cet e-mail est illisible. Enregistrez-le de nouveau depuis votre messagerie, ou imprimez-le en PDF."
 )
 LIMITS = ResourceLimits(unzipped=0, memory=400 * MEGABYTE, seconds=10, message=UNREADABLE_MESSAGE)
-NO_TEXT_NOTICE = "[Aucun texte n’a pu être lu : cet e-mail est vide ou chiffré. Ouvrez l’original.]"
+NO_TEXT_NOTICE = "[Aucun texte n’a pu être lu : l’e-mail est vide, chiffré ou abîmé. Ouvrez l’original.]"
 TRUNCATION_NOTICE = "[Le texte est trop long : la suite est dans l’original.]"
+INCOMPLETE_NOTICE = "[Cet e-mail semble incomplet : comparez-le à celui de votre messagerie.]"
 LOST_CHARACTERS_NOTICE = "[Certains caractères n’ont pas pu être lus : ouvrez l’original.]"
 #: Mail programs give these names to the larger character sets, whose « ’ » and « € » would be lost.
 CHARSET_SUPERSETS = {"iso-8859-1": "cp1252", "us-ascii": "utf-8"}
@@ -75,6 +77,8 @@ def read_eml(content: bytes) -> ReceivedEmail:
         raise ValueError("The file has no header.")
     sent_at = getattr(message["Date"], "datetime", None)
     parts = list(_iter_parts(message))
+    if any(isinstance(defect, CloseBoundaryNotFoundDefect) for defect in message.defects):
+        parts.append(_Part(INCOMPLETE_NOTICE))
     text = "\n\n".join(part.text for part in parts)
     names = [part.file_name for part in parts if part.file_name]
     return _build_email(_get_sender(message), message.get("Subject", ""), sent_at, text, names)

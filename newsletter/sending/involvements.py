@@ -6,7 +6,7 @@ from django.utils.html import format_html
 
 from association.involvements.registry import Involvement, Reading, Sentence, Topic, register
 from cms.backoffice.display import Tone, link_to_record, status_tag
-from cms.backoffice.mail.sections import get_message_tone
+from cms.backoffice.mail.tones import get_message_tone
 from newsletter.audiences.models import Contact
 from newsletter.sending.models import Delivery
 

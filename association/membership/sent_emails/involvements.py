@@ -13,7 +13,7 @@ from association.correspondence.involvements import build_reference
 from association.involvements.registry import Involvement, Reading, Sentence, Topic, register
 from association.membership.services.messages import get_sent_messages
 from cms.backoffice.display import link_to_record, status_tag
-from cms.backoffice.mail.sections import get_message_tone
+from cms.backoffice.mail.tones import get_message_tone
 from cms.mail import kinds
 from cms.mail.models import HELD, Message, State
 

@@ -20,7 +20,7 @@ from cms.backoffice.mail.actions import (
     MessagePreviewView,
     ResendView,
 )
-from cms.backoffice.mail.sections import get_message_tone
+from cms.backoffice.mail.tones import get_message_tone
 from cms.backoffice.views.inspection import (
     FieldsSection,
     Notice,

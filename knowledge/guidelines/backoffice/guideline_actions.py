@@ -13,7 +13,7 @@ from django.utils.functional import cached_property
 from association.people.services.declaration_requests import DECLARATION_LINK_MAX_AGE as DECLARED_WITHIN
 from association.people.services.declaration_requests import request_declaration
 from cms.backoffice.display import status_tag
-from cms.backoffice.mail.sections import get_message_tone
+from cms.backoffice.mail.tones import get_message_tone
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
 from cms.core.errors import apply_to_each

@@ -92,6 +92,7 @@ def test_headers_are_decoded(start):
             ),
             f"Vu\n\n[Message transféré]\nDe : {SENDER}\nObjet : Réunion\n\nOui",
         ),
+        (join_parts(b"mixed", PLAIN + b"Oui")[:-9], f"Oui\n\n{received_emails.INCOMPLETE_NOTICE}"),
         (b"Content-Type: application/pkcs7-mime\r\n\r\nMIAG", received_emails.NO_TEXT_NOTICE),
         (PLAIN + b"a" * 20_001, f"{'a' * 20_000}\n\n{received_emails.TRUNCATION_NOTICE}"),
     ],
