@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet
 
@@ -27,7 +27,8 @@ class CorrespondenceSource(Source):
 
     user: User
 
-    def search(self, text: str) -> QuerySet[Correspondence]:
+    def search(self, text: str) -> QuerySet:
+        """Return the primary keys of the matches, newest first."""
         is_on_open_record = Q(pk__in=[])
         for record_access, links in (
             (access.PEOPLE, Correspondence.people.through),
@@ -35,12 +36,13 @@ class CorrespondenceSource(Source):
         ):
             if record_access.is_open_to(self.user):
                 is_on_open_record |= Exists(links.objects.filter(correspondence=OuterRef("pk")))
-        return Correspondence.objects.visible_to(self.user).matching(text).filter(is_on_open_record)
+        matches = Correspondence.objects.visible_to(self.user).matching(text).filter(is_on_open_record)
+        keys = matches.values_list("pk", flat=True)
+        len(keys)  # Reading them now serves both the count and the results, with one pass over the texts.
+        return keys
 
     def get_results(self, matches: QuerySet | list[Result], text: str, limit: int) -> list[Result]:
-        # The keys come first, so that the database does not sort thousands of long texts.
-        keys = list(cast(QuerySet, matches).values_list("pk", flat=True)[:limit])
-        rows = Correspondence.objects.filter(pk__in=keys).prefetch_related(
+        rows = Correspondence.objects.filter(pk__in=list(matches[:limit])).prefetch_related(
             Prefetch("people", Person.objects.all()[:1], to_attr="first_people"),
             Prefetch("organisations", Organisation.objects.all()[:1], to_attr="first_organisations"),
         )

@@ -102,11 +102,9 @@ def get_resend_advice(code: str) -> str:
 
 def get_hidden_codes(user: AbstractUser) -> list[str]:
     """Return the codes of the kinds whose subject line alone reveals something the user may not see."""
-    return [
-        message_kind.code
-        for message_kind in _kinds.values()
-        if message_kind.permission and not user.has_perm(message_kind.permission)
-    ]
+    permissions = {message_kind.permission for message_kind in _kinds.values()} - {""}
+    missing = {permission for permission in permissions if not user.has_perm(permission)}
+    return [message_kind.code for message_kind in _kinds.values() if message_kind.permission in missing]
 
 
 def get_safe_title(message: Message) -> str:

@@ -53,7 +53,7 @@ class SentEmails(Involvement[Message]):
             rows = rows.filter(_build_person_filter(reading))
         else:
             rows = rows.filter(pk__in=get_sent_messages(record.pk).values("pk"))
-        shown = record.correspondence.all().visible_to(reading.user)
+        shown = record.correspondence.all().sent().visible_to(reading.user)
         references = shown.order_by().values_list(build_reference("pk"))
         return rows.filter(~Q(related_record__in=references) | HAS_FAILED)
 
