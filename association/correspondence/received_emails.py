@@ -33,7 +33,7 @@ UNREADABLE_MESSAGE = (
 LIMITS = ResourceLimits(unzipped=0, memory=400 * MEGABYTE, seconds=10, message=UNREADABLE_MESSAGE)
 NO_TEXT_NOTICE = "[Aucun texte n’a pu être lu : l’e-mail est vide, chiffré ou abîmé. Ouvrez l’original.]"
 TRUNCATION_NOTICE = "[Le texte est trop long : la suite est dans l’original.]"
-INCOMPLETE_NOTICE = "[Cet e-mail semble incomplet : comparez-le à celui de votre messagerie.]"
+INCOMPLETE_NOTICE = "[Cet e-mail semble incomplet. Comparez-le à celui de votre messagerie.]"
 LOST_CHARACTERS_NOTICE = "[Certains caractères n’ont pas pu être lus : ouvrez l’original.]"
 #: Mail programs give these names to the larger character sets, whose « ’ » and « € » would be lost.
 CHARSET_SUPERSETS = {"iso-8859-1": "cp1252", "us-ascii": "utf-8"}
