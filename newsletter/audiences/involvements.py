@@ -20,8 +20,11 @@ class BasePreferences(Involvement[SubscriptionPreference]):
     topic = Topic.EMAILS
     related = ("newsletter",)
 
-    def filter_by_record(self, rows: Any, reading: Reading) -> QuerySet[SubscriptionPreference]:
-        return rows.for_person(reading.record)
+    def filter_by_record(
+        self, rows: QuerySet[SubscriptionPreference], reading: Reading
+    ) -> QuerySet[SubscriptionPreference]:
+        contacts = Contact.objects.get_ids_owned_by(reading.record)
+        return rows.filter(Q(person=reading.record) | Q(contact__in=contacts))
 
 
 @register

@@ -59,6 +59,12 @@ class ContactQuerySet(BaseQuerySet):
             self.filter(address__in=person.emails.values("address")).with_owner().filter(owner_id=person.pk)
         )
 
+    def get_ids_owned_by(self, person: Person) -> list[int]:
+        """Return the IDs of `owned_by()`. Most people are no contact, and are spared its heavy query."""
+        if not self.filter(address__in=person.emails.values("address")).exists():
+            return []
+        return list(self.owned_by(person).values_list("pk", flat=True))
+
     def get_owner_ids(self) -> dict[int, int]:
         """Return the person ID of each contact who is in the address book, by contact ID."""
         contacts = self.filter(address__in=PersonEmail.objects.values("address")).with_owner().order_by()

@@ -28,7 +28,7 @@ class Deliveries(Involvement[Delivery]):
 
     def filter_by_record(self, rows: QuerySet[Delivery], reading: Reading) -> QuerySet[Delivery]:
         """The contacts are read first: with a subquery beside an OR, PostgreSQL scans every delivery."""
-        contacts = list(Contact.objects.owned_by(reading.record).values_list("pk", flat=True))
+        contacts = Contact.objects.get_ids_owned_by(reading.record)
         return rows.filter(Q(person=reading.record) | Q(contact__in=contacts))
 
     def prepare(self, rows: QuerySet[Delivery], reading: Reading) -> QuerySet[Delivery]:
