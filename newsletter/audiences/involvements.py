@@ -8,7 +8,7 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from association.custom_fields.models import TAGS_LABEL
-from association.involvements.registry import Involvement, Reading, Sentence, Topic, register
+from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import format_since, french_date
 from newsletter.audiences.models import ONLY_ACCEPTS, Contact, SubscriptionPreference
@@ -55,6 +55,12 @@ class Subscriptions(BasePreferences):
 
     def describe(self, row: SubscriptionPreference, reading: Reading) -> Sentence:
         return Sentence(describe_choice(row), [format_since(timezone.localdate(row.at)).capitalize()])
+
+    def get_actions(self, reading: Reading) -> list[Action]:
+        if not reading.user.has_perm("audiences.add_subscriptionpreference"):
+            return []
+        url = reverse("newsletter_record_request", args=["personne", reading.record.pk])
+        return [Action("Abonner ou désabonner", url)]
 
 
 def describe_choice(preference: SubscriptionPreference) -> str:

@@ -110,10 +110,10 @@ def register_url():
 
 @detail_buttons.register
 def request_button(record, user):
-    kind = next((kind for kind, model in SUBSCRIBER_MODELS.items() if isinstance(record, model)), None)
-    if kind is None or not user.has_perm("audiences.add_subscriptionpreference"):
+    """Offer the action on a contact. A person has it beside their subscriptions, in « En cours »."""
+    if not (isinstance(record, Contact) and user.has_perm("audiences.add_subscriptionpreference")):
         return []
-    url = reverse("newsletter_record_request", args=[kind, record.pk])
+    url = reverse("newsletter_record_request", args=["contact", record.pk])
     return [
         Button(SubscriptionRequestView.label, url=url, icon_name=SubscriptionRequestView.icon, priority=40)
     ]

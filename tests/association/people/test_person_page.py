@@ -46,6 +46,8 @@ def test_every_role_reaches_all_its_actions_with_five_in_sight(client, create_st
             expected |= {
                 urlsplit(button.url).path for button in detail_buttons.get_detail_buttons(record, user)
             }
+            if user.has_perm("audiences.add_subscriptionpreference"):
+                expected.add(reverse("newsletter_record_request", args=["personne", record.pk]))
             page = client.get(record.get_backoffice_url())
             assert expected <= get_linked_paths(page)
             assert len(get_actions_in_sight(page)) <= 5
@@ -57,7 +59,8 @@ def test_buttons_beyond_the_fifth_go_to_the_fields(admin_client, person, monkeyp
     added = [Button(f"Prêt {number}", url=f"/admin/pret/{number}/", icon_name="plus") for number in range(5)]
     monkeypatch.setattr(detail_buttons, "_providers", [*detail_buttons._providers, lambda *_: added])
     page = admin_client.get(person.get_backoffice_url())
-    assert len(get_actions_in_sight(page)) == 5
+    labels = [action["label"] for action in get_actions_in_sight(page)]
+    assert len(labels) == 5
     departure = reverse("person:deces-ou-depart", args=[person.pk])
     assert {departure, *(button.url for button in added)} <= get_linked_paths(page)
 
