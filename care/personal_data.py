@@ -10,7 +10,13 @@ from care.care_services.services.service_contacts import withdraw
 from care.entries.services.changes import make_entry_slug
 from care.models import CareService, Change, Entry, Trial
 from cms.privacy.mentions import Mentions
-from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
+from cms.privacy.table_policies import (
+    Erasure,
+    IdentityColumns,
+    active_until,
+    declare_no_personal_data,
+    declare_table,
+)
 
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
@@ -113,6 +119,7 @@ declare_table(
         "Commune": "city",
     },
     outlives_purge=True,
+    identities=(IdentityColumns("contact_email"),),
 )
 declare_table(
     "care.ContactLink",

@@ -9,7 +9,7 @@ from wagtail.models import Page, Revision
 
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
-from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
+from cms.privacy.table_policies import Erasure, IdentityColumns, declare_no_personal_data, declare_table
 from knowledge.following.links import CONFIRMATION_DAYS
 from knowledge.models import Follower, GuidelineFeedback
 
@@ -112,6 +112,7 @@ declare_table(
         "Avis": "message",
     },
     erase=erase_feedback,
+    identities=(IdentityColumns("email", name=("name",)),),
 )
 declare_table(
     "knowledge.Follower",

@@ -2,7 +2,13 @@
 
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
-from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
+from cms.privacy.table_policies import (
+    Erasure,
+    IdentityColumns,
+    active_until,
+    declare_no_personal_data,
+    declare_table,
+)
 from observatory.models import Difficulty, EditionDelivery
 from observatory.submissions.services import SubmissionLink
 
@@ -88,6 +94,7 @@ declare_table(
         "Depuis le": "start_on",
         "Jusqu’au": "end_on",
     },
+    identities=(IdentityColumns("successor_email", name=("successor_name",), details=("organisation",)),),
 )
 declare_table(
     "observatory.Forwarding",

@@ -24,7 +24,7 @@ from association.governance.prefecture.changes import get_officer_mandates
 from cms.core.dated import ends_after_q, today
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
-from cms.privacy.table_policies import Erasure, active_until, declare_table
+from cms.privacy.table_policies import Erasure, IdentityColumns, active_until, declare_table
 
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
@@ -191,6 +191,7 @@ declare_table(
         "Par": "via",
     },
     related=("participant__organisation", "participant__seat__body"),
+    identities=(IdentityColumns("delegate_email", name=("delegate_name",)),),
 )
 declare_table(
     "governance.Proxy",
@@ -225,6 +226,7 @@ declare_table(
         "Départ": "left_at",
     },
     related=("participant__organisation", "participant__seat__body"),
+    identities=(IdentityColumns(name=("delegate_name",)),),
 )
 declare_retention(
     "governance.answers",

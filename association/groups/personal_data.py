@@ -23,7 +23,7 @@ from cms.backoffice.soft_deletion import declare_soft_deletable
 from cms.core.dated import ends_after_q, today
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
-from cms.privacy.table_policies import Erasure, active_until, declare_table
+from cms.privacy.table_policies import Erasure, IdentityColumns, active_until, declare_table
 
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
@@ -81,6 +81,7 @@ declare_table(
     retention="Six mois, ou sept jours si la demande n’est pas confirmée",
     erasure=Erasure.DELETE,
     address=("email",),
+    identities=(IdentityColumns("email", name=("first_name", "last_name")),),
 )
 declare_retention(
     "groups.join_requests",

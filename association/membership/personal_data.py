@@ -12,7 +12,13 @@ from association.organisations.personal_data import PROCESSING_PURPOSE
 from cms.core.dated import ends_after_q, today
 from cms.documents.models import IssuedDocument
 from cms.privacy.retention import declare_retention
-from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
+from cms.privacy.table_policies import (
+    Erasure,
+    IdentityColumns,
+    active_until,
+    declare_no_personal_data,
+    declare_table,
+)
 
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
@@ -70,6 +76,7 @@ declare_table(
         "Qualité": "capacity",
         "Exemplaire": "scan",
     },
+    identities=(IdentityColumns(name=("signatory",)),),
 )
 declare_table(
     "membership.MembershipEvent",

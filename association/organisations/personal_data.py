@@ -8,7 +8,7 @@ from django.db.models import QuerySet
 
 from association.organisations.models import Organisation
 from cms.privacy.mentions import REDACTED_PLACEHOLDER, Mentions
-from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
+from cms.privacy.table_policies import Erasure, IdentityColumns, declare_no_personal_data, declare_table
 
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
@@ -34,6 +34,7 @@ declare_table(
     erasure=Erasure.DELETE,
     texts=("name", "label", "email"),
     outlives_purge=True,
+    identities=(IdentityColumns("email", name=("name",)),),
 )
 declare_table(
     "organisations.Organisation",

@@ -1,9 +1,10 @@
-"""Audit log actions for erasure requests, retention periods and purges."""
+"""Audit log actions for requests for access and erasure, retention periods and purges."""
 
 from cms.core import audit
 
 audit.register(
     {
+        "privacy.disclose": "Données lues pour une demande d’accès",
         "privacy.ask_erasure": "Effacement demandé",
         "privacy.withdraw_request": "Demande retirée",
         "privacy.refuse_request": "Demande refusée",
@@ -13,5 +14,6 @@ audit.register(
         "privacy.change_period": "Durée de conservation changée",
         "privacy.keep": "Conservation prolongée",
         "privacy.purge": "Purge",
-    }
+    },
+    view_permissions={"privacy.disclose": "privacy.view_erasurerequest"},
 )

@@ -5,8 +5,12 @@ from django.apps import apps
 from association.people.models import Person, User
 from association.privacy.models import ErasureRequest, RetentionPeriod
 from association.privacy.services.erasure import erase_person
+from association.privacy.services.erasure_choices import ErasureChoices
 from association.privacy.services.expiring import get_expiring_people
+from association.privacy.services.identities import iter_occurrences
 from association.privacy.services.periods import get_period_lengths
+from association.privacy.services.requesters import Requester
+from association.privacy.services.review import has_row
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
@@ -44,11 +48,14 @@ def _repeat(row: Row) -> None:
     if "person_ids" not in erased:
         raise BusinessRuleError("Le journal ne dit pas qui a été effacé.")
     people = list(Person.objects.filter(pk__in=erased["person_ids"]))
+    decisions = erased.get("decisions", {})
     for person in people:
-        erase_person(person=person)
+        _erase(Requester(person=person), decisions)
     if erased["user_id"] not in [person.user_id for person in people]:
         for user in User.objects.filter(pk=erased["user_id"]):
-            erase_person(user=user)
+            _erase(Requester(user=user), decisions)
+    if "identities" in erased:
+        _erase_without_record(erased["identities"], decisions)
     values = {name: row[name] for name in ("due_on", "decided_at", "outcome")}
     request, _ = ErasureRequest.objects.update_or_create(
         pk=row["id"], defaults=values | {"state": ErasureRequest.State.DONE}
@@ -56,6 +63,20 @@ def _repeat(row: Row) -> None:
     ErasureRequest.objects.filter(pk=request.pk).update(requested_at=row["requested_at"])
     audit.record(request, ACTION, data=erased)
     rebuild_later.enqueue()
+
+
+def _erase(requester: Requester, decisions: dict[str, bool]) -> None:
+    erase_person(subject=ErasureChoices(requester).get_subject(decisions))
+
+
+def _erase_without_record(hashes: list[str], decisions: dict[str, bool]) -> None:
+    """Erase whoever has one of these hashes. A row's key would not do: it may have named a predecessor."""
+    identities = [found.identity for found in iter_occurrences() if found.identity.hash in hashes]
+    if identities:
+        fullest = max(identities, key=lambda identity: len(identity.name))
+        _erase(Requester(identity=fullest), decisions)
+    elif any(has_row(reference) for reference, is_erased in decisions.items() if is_erased):
+        raise BusinessRuleError("La personne n’a pas été retrouvée sous le même nom et la même adresse.")
 
 
 def read_last_uses() -> dict[str, list[Row]]:

@@ -66,11 +66,12 @@ def _get_possible_personal_columns(model: type[models.Model]) -> list[str]:
 def _describe_mistake(policy: TablePolicy) -> str:
     """Return why a declaration would fail or miss somebody's rows, or an empty string."""
     lookups = [*policy.person, *policy.account, *policy.address, *policy.texts]
+    identity_fields = [name for columns in policy.identities or () for name in columns.fields]
     try:
-        policy.table.values(*lookups, *policy.hidden)  # This resolves the names, and runs no query.
+        policy.table.values(*lookups, *identity_fields, *policy.hidden)  # This runs no query.
     except (LookupError, FieldError) as error:
         return str(error)
-    if policy.rows:
+    if policy.rows or policy.follows:
         return ""
     options = policy.model_class._meta
     for field in [*options.local_fields, *options.local_many_to_many]:

@@ -7,23 +7,21 @@ from typing import TYPE_CHECKING
 from allauth.account.decorators import reauthentication_required
 from django import forms
 from django.contrib import messages
-from django.http import JsonResponse
 from django.shortcuts import redirect
 from django.urls import path
-from django.utils import timezone
 from django.utils.decorators import method_decorator
 from django.views.generic import FormView, TemplateView, View
 
 from association.people.espace.pages import PersonalAreaMixin
 from association.people.rules import staff_ranks
 from association.people.services import staff
+from association.privacy.downloads import build_json_response
 from association.privacy.models import ErasureRequest
 from association.privacy.services import export, requests
 from association.privacy.services.erasure import get_erasure_plan
 from association.privacy.services.subjects import build_self_service_subject
 from cms.core.errors import BusinessRuleError
 from cms.core.refusals import shows_refusal_on_form
-from cms.documents.exports import attachment_header
 from cms.forms.views import ConcurrentEditsMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
@@ -87,14 +85,7 @@ class DataDownloadView(PersonalDataPage, View):
     """The download of the user's data as a JSON file."""
 
     def get(self, request, *args, **kwargs):
-        response = JsonResponse(
-            export.as_json(self.subject),
-            content_type="application/json; charset=utf-8",
-            json_dumps_params={"ensure_ascii": False, "indent": 2},
-        )
-        name = f"mes-donnees-{timezone.localdate():%Y-%m-%d}.json"
-        response.headers["Content-Disposition"] = attachment_header(name)
-        return response
+        return build_json_response(export.as_json(self.subject))
 
 
 @require_reauthentication_on_post

@@ -88,6 +88,9 @@ class ErasureRequest(models.Model):
         related_name="erasure_requests",
         verbose_name="compte",
     )
+    #: Who asks, if they have neither a record nor an account. Either may be empty.
+    name = models.CharField("nom", max_length=255, blank=True)
+    email = models.EmailField("adresse e-mail", blank=True)
     state = models.CharField("statut", max_length=10, choices=State, default=State.WAITING)
     requested_at = models.DateTimeField("demandé le", auto_now_add=True)
     due_on = models.DateField("échéance")
@@ -105,7 +108,10 @@ class ErasureRequest(models.Model):
         verbose_name_plural = "demandes d’effacement"
         ordering = ["-requested_at", "-id"]
         default_permissions = ("view",)
-        permissions = [("decide_erasurerequest", "Décider demande d’effacement")]
+        permissions = [
+            ("decide_erasurerequest", "Décider demande d’effacement"),
+            ("disclose_erasurerequest", "Lire et remettre toutes les données d’une personne"),
+        ]
         constraints = [
             models.UniqueConstraint(
                 fields=["user"],

@@ -6,6 +6,7 @@ grant(
     Role.NETWORK_ADMINISTRATOR,
     "privacy.view_erasurerequest",
     "privacy.decide_erasurerequest",
+    "privacy.disclose_erasurerequest",
     "privacy.view_retentionperiod",
     "privacy.change_retentionperiod",
     "privacy.view_purge",

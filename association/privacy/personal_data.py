@@ -4,7 +4,7 @@ from association.privacy.models import ErasureRequest
 from association.privacy.services import former_contacts, inactivity
 from cms.mail.tracking import describe_relay_tracking
 from cms.privacy.retention import declare_retention
-from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
+from cms.privacy.table_policies import Erasure, IdentityColumns, declare_no_personal_data, declare_table
 from cms.site.pages.legal import privacy_sections
 
 CLOSED_STATES = (ErasureRequest.State.CANCELLED, ErasureRequest.State.REFUSED, ErasureRequest.State.DONE)
@@ -17,7 +17,8 @@ declare_table(
     erasure=Erasure.ANONYMISE,
     person=("person",),
     account=("user",),
-    anonymous_values={"person": None, "user": None, "answer": ""},
+    erase=lambda rows, subject: rows.update(person=None, user=None, name="", email="", answer=""),
+    identities=(IdentityColumns("email", name=("name",)),),
 )
 declare_no_personal_data(
     "privacy",

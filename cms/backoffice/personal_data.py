@@ -238,7 +238,7 @@ declare_table(
     purpose="Pouvoir annuler un import",
     retention=IMPORT_RETENTION_LABEL,
     erasure=Erasure.DELETE,
-    rows=lambda subject: ImportEffect.objects.filter(row__in=find_import_rows(subject).values("pk")),
+    follows="row",
     export_columns={"Enregistré le": "written_at", "Avant": "before", "Ajouté": "undo_data"},
     reviewed_columns=("Avant", "Ajouté"),
 )

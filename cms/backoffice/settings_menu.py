@@ -64,6 +64,12 @@ SETTINGS = Section(
             "Demandes d’effacement", "erasurerequest:index", "privacy.view_erasurerequest", "RGPD vie privée"
         ),
         Screen(
+            "Retrouver une personne",
+            "privacy_search",
+            "privacy.disclose_erasurerequest",
+            "RGPD demande droit d’accès tout ce que nous savons",
+        ),
+        Screen(
             "Registre des traitements", "processingactivity:index", "privacy.view_processingactivity", "RGPD"
         ),
         Screen("Durées de conservation", "retention_periods", "privacy.view_retentionperiod", "RGPD"),

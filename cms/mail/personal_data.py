@@ -59,7 +59,8 @@ def anonymise_messages(rows: QuerySet[Message], subject: Subject) -> None:
     The dates and the outcome of each message are preserved.
     """
     erase_message_contents(rows)
-    redact_messages(Mentions(subject))
+    if not subject.is_limited_to_rows:
+        redact_messages(Mentions(subject))
 
 
 def redact_messages(mentions: Mentions) -> None:
@@ -130,7 +131,7 @@ declare_table(
     purpose="Savoir ce qui a été envoyé à qui",
     retention="Douze mois",
     erasure=Erasure.DELETE,
-    rows=lambda subject: Attachment.objects.filter(message__in=get_messages_to(subject)),
+    follows="message",
     export_columns={"Nom": "name", "Type": "content_type"},
 )
 declare_no_personal_data("outbox", MessageEvent="names only the member of staff who acted")

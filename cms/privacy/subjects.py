@@ -19,6 +19,10 @@ class Subject:
         include_mentions: Whether to include other people's texts that merely mention the person.
         is_self_service: Whether this is a self-service export, which no staff member reviews.
         was_staff: Whether the signed-in account has, or once had, a staff role.
+        added_rows: The (model label, primary key) of rows that are theirs although no identifier finds them.
+        spared_rows: The same for rows that an identifier finds, but that are somebody else's.
+        is_limited_to_rows: The identifiers may be somebody else's too, so an erasure changes only the rows
+            that it has selected.
     """
 
     person_id: int | None = None
@@ -30,3 +34,6 @@ class Subject:
     include_mentions: bool = True
     is_self_service: bool = False
     was_staff: bool = False
+    added_rows: frozenset[tuple[str, object]] = frozenset()
+    spared_rows: frozenset[tuple[str, object]] = frozenset()
+    is_limited_to_rows: bool = False

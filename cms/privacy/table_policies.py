@@ -21,7 +21,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
@@ -47,6 +47,27 @@ class Erasure(TextChoices):
 
 
 @dataclass(frozen=True)
+class IdentityColumns:
+    """The fields in which a row names somebody who may have no record, such as an organisation's contact.
+
+    Attributes:
+        email: The field of the e-mail address.
+        name: The fields of the name, first name first.
+        details: The other fields about them, if the rest of the row is about other people.
+        parse: A function that returns (name, address), if `email` is a JSON field that holds both.
+    """
+
+    email: str = ""
+    name: tuple[str, ...] = ()
+    details: tuple[str, ...] = ()
+    parse: Callable[[Any], tuple[str, str]] | None = None
+
+    @property
+    def fields(self) -> list[str]:
+        return [*self.name, self.email] if self.email else list(self.name)
+
+
+@dataclass(frozen=True)
 class TablePolicy:
     """The personal data that one table holds, and how it is exported and erased.
 
@@ -67,6 +88,9 @@ class TablePolicy:
         address: The lookups from a row to an e-mail address.
         texts: The text or JSON fields that may mention a person.
         rows: A function `rows(subject)` that finds the person's rows, instead of the four attributes above.
+        follows: The foreign key to the row of which this one is a detail, instead of `rows`. Both are the
+            same person's, and are erased or spared together.
+        identities: Where staff find somebody who has no record. It defaults to the fields of `address`.
         export_columns: The export of a row, as {label: lookup, or function of the row}. It defaults to every
             field that is not in `hidden`.
         related: The relations that the functions of `export_columns` read, for `select_related()`.
@@ -101,6 +125,8 @@ class TablePolicy:
     address: tuple[str, ...] = ()
     texts: tuple[str, ...] = ()
     rows: Callable[[Subject], QuerySet] | None = None
+    follows: str = ""
+    identities: tuple[IdentityColumns, ...] | None = None
     export_columns: dict = field(default_factory=dict)
     hidden: tuple[str, ...] = ()
     related: tuple[str, ...] = ()
@@ -124,6 +150,11 @@ class TablePolicy:
     def table(self) -> QuerySet:
         """All the rows, including soft-deleted ones, which can be restored (cms.backoffice.soft_deletion)."""
         return getattr(self.model_class, "with_removed", self.model_class._default_manager).all()
+
+    def get_identity_columns(self) -> tuple[IdentityColumns, ...]:
+        if self.identities is None:
+            return tuple(IdentityColumns(path) for path in self.address)
+        return self.identities
 
     def get_rows_in_use(self, cutoff: datetime) -> list[QuerySet]:
         """Return subqueries of the rows that keep the outer Person from being a former contact."""
@@ -155,7 +186,19 @@ class TablePolicy:
         return self.is_staff_work or (subject.was_staff and not about_accounts)
 
     def get_rows(self, subject: Subject) -> QuerySet:
-        """Return the rows that are linked to the subject or that mention them."""
+        """Return the rows that are linked to the subject or that mention them, as staff have sorted them."""
+        rows = self._find_rows(subject)
+        if added := [key for model, key in subject.added_rows if model == self.model]:
+            rows = self.table.filter(Q(pk__in=rows.values("pk")) | Q(pk__in=added))
+        if spared := [key for model, key in subject.spared_rows if model == self.model]:
+            rows = rows.exclude(pk__in=spared)
+        return rows
+
+    def _find_rows(self, subject: Subject) -> QuerySet:
+        if self.follows:
+            parent_model = cast("type[Model]", self.model_class._meta.get_field(self.follows).related_model)
+            parents = _policies[parent_model._meta.label_lower].get_rows(subject)
+            return self.table.filter(**{f"{self.follows}__in": parents.values("pk")})
         if self.rows:
             return self.rows(subject)
         table = self.table

@@ -9,7 +9,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from association.people.models import Consent, ConsentPurpose, PersonEmail
 from cms.privacy.retention import declare_retention, delete_rows
-from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
+from cms.privacy.table_policies import Erasure, IdentityColumns, declare_no_personal_data, declare_table
 from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.suppression_list import suppress
 
@@ -83,6 +83,7 @@ declare_table(
         "Conservation comptée depuis le": "last_used_at",
     },
     outlives_purge=True,
+    identities=(IdentityColumns("address", name=("name",)),),
 )
 declare_table(
     "audiences.SubscriptionPreference",

@@ -76,6 +76,7 @@ declare_table(
     is_history=True,
     hidden=("address_hash", "values", "lease_owner", "lease_until"),
     active_filter=is_delivery_in_use,
+    identities=(),
 )
 declare_no_personal_data(
     "sending",

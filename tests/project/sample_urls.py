@@ -187,6 +187,8 @@ VALUES = (
         ("/admin/imports/<int:pk>/lignes/<int:line>/retenir/", "line"): lambda: 3,
         ("/admin/imports/", "format"): lambda: "organisations",
         ("/admin/imports/", "kind"): lambda: "csv",
+        ("/admin/donnees/dossier/", "source"): lambda: "personne",
+        ("/admin/donnees/dossier/", "pk"): lambda: get_first_pk(Person),
         ("/admin/doublons/", "kind"): lambda: "personnes",
         ("/admin/doublons/", "survivor"): lambda: get_first_pk(Person),
         ("/admin/doublons/", "absorbed"): lambda: Person.objects.order_by("pk")[1].pk,

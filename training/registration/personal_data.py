@@ -10,7 +10,13 @@ from association.privacy.services.former_contacts import erase_former_contacts, 
 from cms.backoffice.personal_data import find_expired_batches, purge_batches
 from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.privacy.retention import declare_retention
-from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
+from cms.privacy.table_policies import (
+    Erasure,
+    IdentityColumns,
+    active_until,
+    declare_no_personal_data,
+    declare_table,
+)
 from cms.site.pages.audiences import Audience
 from training.registration.models import Certificate, Registration, SessionDocument
 from training.registration.rules.lifecycle import State
@@ -68,6 +74,7 @@ declare_table(
     erasure=Erasure.DELETE,
     address=("email",),
     hidden=("ip_key",),
+    identities=(IdentityColumns("email", name=("ordered_by",)),),
 )
 declare_table(
     "registration.Certificate",

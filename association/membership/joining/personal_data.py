@@ -7,7 +7,7 @@ from association.membership.models import Application
 from association.membership.personal_data import ASSOCIATION_RECORD_POLICY
 from cms.privacy.mentions import REDACTED_PLACEHOLDER, Mentions
 from cms.privacy.retention import declare_retention
-from cms.privacy.table_policies import Erasure, declare_table
+from cms.privacy.table_policies import Erasure, IdentityColumns, declare_table
 
 PROCESSING_PURPOSE = "Étudier les demandes d’adhésion et tenir le registre des adhérents"
 RETAINED_RECORD_OPTIONS = ASSOCIATION_RECORD_POLICY | {"purpose": PROCESSING_PURPOSE}
@@ -17,6 +17,20 @@ IDENTITY_FIELDS_BY_ROLE = {
     role: (f"{role}_first_name", f"{role}_last_name", f"{role}_email") for role in APPLICATION_PERSON_ROLES
 }
 CONTACT_EMAIL_FIELDS = ("billing_email", "training_email")
+APPLICATION_IDENTITIES = (
+    IdentityColumns(
+        "contact_email",
+        name=("contact_first_name", "contact_last_name"),
+        details=("contact_function", "contact_phone", "name", "message", "created_at"),
+    ),
+    IdentityColumns(
+        "holder_email", name=("holder_first_name", "holder_last_name"), details=("holder_function", "name")
+    ),
+    IdentityColumns(
+        "deputy_email", name=("deputy_first_name", "deputy_last_name"), details=("deputy_function", "name")
+    ),
+    *(IdentityColumns(field, details=("name",)) for field in CONTACT_EMAIL_FIELDS),
+)
 
 
 def erase_from_applications(rows, subject):
@@ -48,6 +62,7 @@ declare_table(
         "answer",
     ),
     erase=erase_from_applications,
+    identities=APPLICATION_IDENTITIES,
 )
 declare_table(
     "membership.SigningLink",

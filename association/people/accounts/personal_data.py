@@ -11,7 +11,7 @@ from django.db.models import QuerySet
 
 from association.people.models import Invitation
 from cms.privacy.retention import declare_retention
-from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
+from cms.privacy.table_policies import Erasure, IdentityColumns, declare_no_personal_data, declare_table
 
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
@@ -128,6 +128,7 @@ declare_table(
     account=("accepted_by",),
     address=("email",),
     hidden=("key_hash",),
+    identities=(IdentityColumns("email", name=("first_name", "last_name")),),
 )
 declare_retention(
     "people.invitations",

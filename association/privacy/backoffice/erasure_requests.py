@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from django import forms
 from django.core.validators import RegexValidator
@@ -21,12 +21,13 @@ from wagtail.admin.widgets.button import HeaderButton
 from association.correspondence.models import Correspondence
 from association.people.accounts.middleware import ReauthenticationRequiredMixin
 from association.people.backoffice.fields import PersonField
+from association.privacy.backoffice.review_forms import ReviewForm
 from association.privacy.models import ErasureRequest
 from association.privacy.rules import format_time_left, is_request_urgent
 from association.privacy.services import remaining_mentions, requests
 from association.privacy.services.erasure import get_erasure_plan
+from association.privacy.services.erasure_choices import ErasureChoices
 from association.privacy.services.history_cleanup import check_erased, clear_histories
-from association.privacy.services.subjects import build_subject
 from cms.backoffice.display import (
     AbsoluteDateColumn,
     StatusColumn,
@@ -36,7 +37,7 @@ from cms.backoffice.display import (
     tone_by,
 )
 from cms.backoffice.fields import DatePickerField
-from cms.backoffice.link_permissions import can_view_model
+from cms.backoffice.link_permissions import can_view_model, link_if_allowed
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
@@ -68,14 +69,16 @@ SETTLED_NOTICE = (
 
 def get_requester_name(request: ErasureRequest) -> str:
     """Return the requester's name, or a placeholder once they have been erased."""
-    return str(request.person or request.user or "Personne effacée")
+    return str(request.person or request.user or request.name or request.email or "Personne effacée")
 
 
 def needs_postal_reply(request: ErasureRequest) -> bool:
     """Return whether the site knows no e-mail address to which it could send its answer."""
     person = request.person
-    if person is None or request.user:
+    if request.user:
         return False
+    if person is None:
+        return not requests.get_requester_email(request)
     return not person.preferred_email
 
 
@@ -124,8 +127,10 @@ def get_request_date(request: ErasureRequest) -> date:
     return timezone.localdate(request.requested_at)
 
 
-def describe_name_redaction(subject: Subject) -> str:
+def describe_name_redaction(subject: Subject, has_candidates: bool) -> str:
     """Explain in French which name the erasure will remove from free text, or why it will remove none."""
+    if not (subject.person_id or subject.user_id):
+        return "Seules les lignes cochées sont effacées. Les mentions qui restent seront ensuite listées."
     if not subject.names:
         return (
             "Son identité n’est pas confirmée : son nom ne sera pas effacé des textes libres, mais ses "
@@ -138,6 +143,8 @@ def describe_name_redaction(subject: Subject) -> str:
             "Sa fiche n’a pas de prénom : son nom seul n’est pas effacé des textes libres, mais ses "
             "occurrences seront listées. Si vous connaissez son prénom, ajoutez-le d’abord sur sa fiche."
         )
+    if has_candidates:
+        return f"« {names} » est effacé des textes cochés ci-dessous : décochez ceux d’un homonyme."
     return f"« {names} » est effacé des textes libres, même s’il y désigne un homonyme."
 
 
@@ -181,7 +188,8 @@ class RequestInspectView(RecordInspectView):
         facts = self.build_fields_section(
             "Demande",
             [
-                ("Personne", lambda record: link_to_record(record.person) if record.person else ""),
+                ("Personne", lambda record: link_to_record(record.person) if record.person else record.name),
+                "email",
                 ("Compte", lambda record: record.user.email if record.user else ""),
                 "requested_at",
                 "due_on",
@@ -196,7 +204,7 @@ class RequestInspectView(RecordInspectView):
 
     def get_plan_sections(self) -> list[TableSection]:
         """Return the sections that preview the erasure, table by table."""
-        plan = get_erasure_plan(build_subject(person=self.object.person, user=self.object.user))
+        plan = get_erasure_plan(ErasureChoices(requests.get_requester(self.object)).get_subject())
         headings = ["Données", "Lignes", "Précision"]
         sections = []
         for heading, lines in plan.groups:
@@ -252,7 +260,7 @@ class ErasureDecisionView(TransitionView):
         return get_requester_name(self.object)
 
 
-class ErasePersonForm(forms.Form):
+class ErasePersonForm(ReviewForm):
     confirmation = forms.CharField(
         label=f"Saisissez {CONFIRMATION_WORD} pour confirmer",
         widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "characters"}),
@@ -271,9 +279,17 @@ class ErasePersonView(ReauthenticationRequiredMixin, ErasureDecisionView):
     is_primary = True
     form_class = ErasePersonForm
     success_message = "les données sont effacées."
+    template_name = "association/privacy/backoffice/erase.html"
+
+    @cached_property
+    def choices(self) -> ErasureChoices:
+        return ErasureChoices(requests.get_requester(self.object))
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"candidates": self.choices.candidates}
 
     def get_consequences(self):
-        subject = build_subject(person=self.object.person, user=self.object.user)
+        subject = self.choices.get_subject()
         plan = get_erasure_plan(subject)
         counts = {erasure: sum(line.number for line in plan.get_lines_for(erasure)) for erasure in Erasure}
         account = ["Le compte est supprimé et ses sessions sont fermées immédiatement."]
@@ -283,14 +299,15 @@ class ErasePersonView(ReauthenticationRequiredMixin, ErasureDecisionView):
         return [
             f"Lignes supprimées : {counts[Erasure.DELETE]}. Rendues anonymes : {counts[Erasure.ANONYMISE]}. "
             f"Conservées : {counts[Erasure.KEEP]}.",
-            describe_name_redaction(subject),
+            describe_name_redaction(subject, bool(self.choices.candidates)),
             *(account if subject.user_id else []),
             reply,
             "Cette action est irréversible.",
         ]
 
     def perform(self, data):
-        return requests.grant_request(request=self.object, by=self.request.user)
+        form = cast(ErasePersonForm, self.form)
+        return requests.grant_request(request=self.object, by=self.request.user, ticked=form.ticked)
 
 
 class ClearHistoriesForm(forms.Form):
@@ -401,14 +418,23 @@ class RefuseErasureView(ErasureDecisionView):
         return requests.refuse_request(request=self.object, reason=data["reason"], by=self.request.user)
 
 
-class RecordErasureRequestForm(forms.Form):
-    person = PersonField()
+class ReceptionForm(forms.Form):
     received_on = DatePickerField(
         "Reçue le",
         initial=timezone.localdate,
         help_text="Le délai d’un mois court à partir de cette date. Assurez-vous de l’identité de la "
         "personne.",
     )
+
+
+class RecordErasureRequestForm(ReceptionForm):
+    person = PersonField()
+    field_order = ["person"]
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        search = link_if_allowed(reverse("privacy_search"), "Retrouver une personne")
+        self.fields["person"].help_text = format_html("Si elle n’a pas de fiche, passez par {}.", search)
 
 
 class RecordErasureRequestView(ActionView):
@@ -419,13 +445,13 @@ class RecordErasureRequestView(ActionView):
     label = "Enregistrer une demande"
     icon = "plus"
     header_icon = "bin"
-    form_class = RecordErasureRequestForm
+    form_class: type[forms.BaseForm] = RecordErasureRequestForm
     success_message = "la demande est enregistrée."
     index_url_name = "erasurerequest:index"
     inspect_url_name = "erasurerequest:inspect"
     consequences = [
         "La demande est ajoutée à la liste, avec son délai de réponse.",
-        "La personne en est prévenue par e-mail, si une adresse est enregistrée.",
+        "La personne en est prévenue par e-mail, si le réseau a une adresse où lui écrire.",
     ]
 
     def perform(self, data):
@@ -453,7 +479,7 @@ class RequestViewSet(RecordViewSet):
     transitions = (ErasePersonView, RefuseErasureView, ClearHistoriesView, DismissMentionsView)
     select_related = ("person", "user", "decided_by")
     list_filter = ["state"]
-    search_fields = ("person__last_name", "person__first_name", "user__email")
+    search_fields = ("person__last_name", "person__first_name", "user__email", "name", "email")
     list_display = [
         "__str__",
         Column("person", label="Personne", accessor=get_requester_name),

@@ -62,11 +62,16 @@ def get_erasure_plan(subject: Subject) -> ErasurePlan:
 
 @transaction.atomic
 def erase_person(
-    *, person: Person | None = None, user: User | None = None, is_purge: bool = False
+    *,
+    person: Person | None = None,
+    user: User | None = None,
+    subject: Subject | None = None,
+    is_purge: bool = False,
 ) -> dict[str, list]:
     """Erase a person together with their current and former accounts.
 
     Args:
+        subject: What staff have chosen to erase (erasure_choices.py), instead of `person` and `user`.
         is_purge: Nobody asked for the erasure, so the tables marked `outlives_purge` are left alone.
 
     Returns:
@@ -77,7 +82,7 @@ def erase_person(
             e-mail.
     """
     acquire_erasure_lock()
-    subject = build_subject(person=person, user=user)
+    subject = subject or build_subject(person=person, user=user)
     if subject.user_id:
         check_not_staff(User.objects.select_for_update(of=("self",)).get(pk=subject.user_id))
     # This waits for any edit in progress. The stubs refuse None as a primary key, which matches no row.
@@ -103,7 +108,8 @@ def erase_subject(subject: Subject, *, is_purge: bool = False) -> dict[str, list
     # The audit entries that the erasure itself created, such as a cancelled registration, also name the
     # person.
     AuditEntry.objects.filter(uuid=context.uuid).erase_values()
-    transaction.on_commit(partial(removed_data.erase_mentions, subject))
+    if not subject.is_limited_to_rows:
+        transaction.on_commit(partial(removed_data.erase_mentions, subject))
     return outcome
 
 

@@ -54,34 +54,19 @@ def get_export_sections(subject: Subject) -> list[ExportSection]:
     subjects = get_linked_subjects(subject)
     sections = []
     for policy in get_table_policies():
-        rows = [row for linked_subject in subjects for row in _export_rows(policy, linked_subject)]
+        rows = [row for linked_subject in subjects for row in export_rows(policy, linked_subject)]
         if rows:
             sections.append(ExportSection(policy, rows))
     return sections
 
 
-def _export_rows(policy: TablePolicy, subject: Subject) -> Iterator[dict]:
+def export_rows(policy: TablePolicy, subject: Subject) -> Iterator[dict]:
     """Yield the subject's rows of one table, as {label: value}.
 
     Their own rows are complete, and rows that they only worked on are reduced to dates. A row that merely
     mentions them is replaced by a notice, because a text such as meeting minutes concerns other people too.
     """
-    columns = policy.export_columns or _get_default_columns(policy)
-    for name in policy.many_to_many:
-        label = getattr(policy.model_class, name).field.verbose_name
-        columns = columns | {label: lambda row, name=name: ", ".join(map(str, getattr(row, name).all()))}
-    if subject.is_self_service:
-        columns = columns | dict.fromkeys(policy.reviewed_columns, lambda row: ON_REQUEST_MESSAGE)
-    related = {*policy.related, *_iter_select_related_paths(policy.model_class, columns.values())}
-    rows = (
-        policy.get_rows(subject).select_related(*(related or [None])).prefetch_related(*policy.many_to_many)
-    )
-    # Related records are only named, so their long texts are deferred. Otherwise thousands of decisions could
-    # each load the minutes of their meeting.
-    related_texts = set(_iter_text_field_paths(policy.model_class, related))
-    unused_texts = related_texts - set(columns.values())
-    rows = rows.defer(*unused_texts)
-    exported_rows, is_truncated = _read_rows(rows, columns, bounded=subject.is_self_service)
+    exported_rows, is_truncated = read_rows(policy, subject)
     if is_truncated:
         yield {
             "Trop de lignes": f"En voici {len(exported_rows)} : le réseau vous envoie les autres sur demande."
@@ -101,7 +86,27 @@ def _export_rows(policy: TablePolicy, subject: Subject) -> Iterator[dict]:
             yield dates or {"Texte qui vous mentionne": "Le réseau vous envoie le passage sur demande."}
 
 
-def _read_rows(rows: QuerySet, columns: dict, bounded: bool) -> tuple[list[tuple[object, dict]], bool]:
+def read_rows(policy: TablePolicy, subject: Subject) -> tuple[list[tuple[object, dict]], bool]:
+    """Return (primary key, {label: value}) for each row found, and whether the limits truncated them."""
+    columns = policy.export_columns or _get_default_columns(policy)
+    for name in policy.many_to_many:
+        label = getattr(policy.model_class, name).field.verbose_name
+        columns = columns | {label: lambda row, name=name: ", ".join(map(str, getattr(row, name).all()))}
+    if subject.is_self_service:
+        columns = columns | dict.fromkeys(policy.reviewed_columns, lambda row: ON_REQUEST_MESSAGE)
+    related = {*policy.related, *_iter_select_related_paths(policy.model_class, columns.values())}
+    rows = (
+        policy.get_rows(subject).select_related(*(related or [None])).prefetch_related(*policy.many_to_many)
+    )
+    # Related records are only named, so their long texts are deferred. Otherwise thousands of decisions could
+    # each load the minutes of their meeting.
+    related_texts = set(_iter_text_field_paths(policy.model_class, related))
+    unused_texts = related_texts - set(columns.values())
+    rows = rows.defer(*unused_texts)
+    return _read_columns(rows, columns, bounded=subject.is_self_service)
+
+
+def _read_columns(rows: QuerySet, columns: dict, bounded: bool) -> tuple[list[tuple[object, dict]], bool]:
     """Return (primary key, {label: value}) pairs, and whether the limits truncated them.
 
     Rows are streamed, so those beyond the limits are not held in memory.
@@ -113,7 +118,7 @@ def _read_rows(rows: QuerySet, columns: dict, bounded: bool) -> tuple[list[tuple
     for row in rows.iterator(chunk_size=50):
         if bounded and (len(exported_rows) == MAX_ROWS_PER_TABLE or characters > MAX_CHARACTERS_PER_TABLE):
             return exported_rows, True
-        values = {capfirst(str(label)): _get_export_value(row, path) for label, path in columns.items()}
+        values = {capfirst(str(label)): get_export_value(row, path) for label, path in columns.items()}
         characters += sum(len(str(value)) for value in values.values())
         exported_rows.append((row.pk, values))
     return exported_rows, False
@@ -131,6 +136,10 @@ def count_rows_by_table(subject: Subject) -> list[tuple[TablePolicy, int]]:
 
 def as_json(subject: Subject) -> dict:
     """Return the whole export, ready for a JsonResponse."""
+    return sections_as_json(get_export_sections(subject))
+
+
+def sections_as_json(sections: Iterable[ExportSection]) -> dict:
     return {
         "format": FORMAT,
         "version": VERSION,
@@ -145,7 +154,7 @@ def as_json(subject: Subject) -> dict:
                 "reason": section.policy.reason,
                 "rows": section.rows,
             }
-            for section in get_export_sections(subject)
+            for section in sections
         ],
     }
 
@@ -186,7 +195,7 @@ def _iter_text_field_paths(model: type[Model], paths: Iterable[str]) -> Iterator
             yield from ("__".join([*path.split("__")[:depth], field.name]) for field in texts)
 
 
-def _get_export_value(row: Model, path: str | Callable) -> object:
+def get_export_value(row: Model, path: str | Callable) -> object:
     """Return the JSON-ready value of a lookup such as "item__meeting", or of a function of the row."""
     if callable(path):
         return path(row)

@@ -1,5 +1,6 @@
 """The life cycle of erasure requests: made, then withdrawn, refused or granted within a month."""
 
+from collections.abc import Collection
 from datetime import date
 
 from dateutil.relativedelta import relativedelta
@@ -13,17 +14,20 @@ from association.people.services.staff import check_not_staff, check_rank_allows
 from association.privacy.mail_kinds import ERASURE_NOTICE_KIND
 from association.privacy.models import ErasureRequest
 from association.privacy.services.erasure import ErasurePlanLine, erase_person
+from association.privacy.services.erasure_choices import ErasureChoices
 from association.privacy.services.former_identifiers import add_former_identifiers
+from association.privacy.services.identities import NOBODY, Identity
 from association.privacy.services.remaining_mentions import (
     find_remaining_mentions,
     get_phone_search_terms,
     has_mentions_to_correct,
 )
-from association.privacy.services.subjects import build_subject
+from association.privacy.services.requesters import Requester
 from cms.core import audit
 from cms.core.dated import check_not_future, today
 from cms.core.errors import BusinessRuleError
 from cms.mail.services import queue_email
+from cms.privacy.erasure_lock import acquire_erasure_lock
 from cms.privacy.table_policies import Erasure, get_table_policies
 from cms.site.search.tasks import rebuild_later
 
@@ -48,27 +52,60 @@ def request_erasure(*, user: User) -> ErasureRequest:
 
 
 @transaction.atomic
-def receive_request(*, person: Person, received_on: date, by: User) -> ErasureRequest:
+def receive_request(
+    *,
+    person: Person | None = None,
+    user: User | None = None,
+    identity: Identity = NOBODY,
+    received_on: date,
+    by: User,
+) -> ErasureRequest:
     """Record a request received by post or verbally, due one month from its receipt.
+
+    It comes from a person, from an account that has no record, or from somebody who has neither.
 
     Raises:
         BusinessRuleError: The date is in the future, or the person already has a pending request.
     """
-    # This is the same lock as in request_erasure().
-    # The stubs refuse None as a primary key, which matches no row.
-    list(User.objects.select_for_update(of=("self",)).filter(pk__in=[person.user_id]))  # type: ignore[misc]
-    person = Person.objects.locked(person)
+    if person:
+        user = person.user
+    if user:  # This is the same lock as in request_erasure().
+        User.objects.select_for_update(of=("self",)).filter(pk=user.pk).first()
+    if person:
+        person = Person.objects.locked(person)
+        user = person.user
+    elif user is None:
+        acquire_erasure_lock()  # There is no row to lock against a second click.
     check_not_future(received_on, "La date de réception")
-    if ErasureRequest.objects.filter(person=person, state=ErasureRequest.State.WAITING).exists():
+    if find_pending_request(Requester(person, user, identity)):
         raise BusinessRuleError("Une demande de cette personne est déjà en attente.")
-    return _create_request(person=person, user=person.user, received_on=received_on, by=by)
+    return _create_request(person=person, user=user, identity=identity, received_on=received_on, by=by)
+
+
+def find_pending_request(requester: Requester) -> ErasureRequest | None:
+    pending = ErasureRequest.objects.filter(state=ErasureRequest.State.WAITING)
+    if requester.person:
+        return pending.filter(person=requester.person).first()
+    if requester.user:
+        return pending.filter(user=requester.user).first()
+    same_address = pending.filter(person=None, user=None, email=requester.identity.email)
+    matches = (row for row in same_address if Identity(row.name, row.email).key == requester.identity.key)
+    return next(matches, None)
+
+
+def get_requester(request: ErasureRequest) -> Requester:
+    return Requester(request.person, request.user, Identity(request.name, request.email))
 
 
 def _create_request(
-    *, person: Person | None, user: User | None, received_on: date, by: User
+    *, person: Person | None, user: User | None, identity: Identity = NOBODY, received_on: date, by: User
 ) -> ErasureRequest:
     request = ErasureRequest.objects.create(
-        person=person, user=user, due_on=received_on + relativedelta(months=1)
+        person=person,
+        user=user,
+        name=identity.name,
+        email=identity.email,
+        due_on=received_on + relativedelta(months=1),
     )
     audit.record(request, "privacy.ask_erasure", user=by, data={"due_on": request.due_on.isoformat()})
     _notify_requester(request, "privacy.request_received", "association/privacy/emails/request_received.html")
@@ -99,10 +136,16 @@ def refuse_request(*, request: ErasureRequest, reason: str, by: User) -> Erasure
 
 
 @transaction.atomic
-def grant_request(*, request: ErasureRequest, by: User) -> ErasureRequest:
+def grant_request(
+    *, request: ErasureRequest, by: User, ticked: Collection[str] | None = None
+) -> ErasureRequest:
     """Erase the requester, and e-mail them what was erased and what was kept.
 
     The remaining mentions of the person are stored in `request.remaining_mentions` for staff to review.
+
+    Args:
+        ticked: The references of the `ErasureChoices.candidates` to erase. By default, those that are
+            presumed to be the requester's.
 
     Raises:
         BusinessRuleError: The request is no longer pending, the person is still on the staff, their account
@@ -122,16 +165,25 @@ def grant_request(*, request: ErasureRequest, by: User) -> ErasureRequest:
         check_rank_allows_action(by, account)
     # A person recorded as departed is notified too: staff may have been wrong, and no later warning can reach
     # them.
-    email = _get_requester_email(request)
+    email = get_requester_email(request)
     if not email and request.person:
         email = get_email_before_departure(request.person)
-    subject = add_former_identifiers(build_subject(person=request.person, user=request.user))
-    name = request.person.formal_name if request.person else ""  # The mailbox may be shared.
+    acquire_erasure_lock()
+    requester = get_requester(request)
+    choices = ErasureChoices(requester)
+    decisions = choices.decide(ticked)
+    erased_subject = choices.get_subject(decisions)
+    subject = add_former_identifiers(erased_subject) if requester.has_record else erased_subject
+    name = request.person.formal_name if request.person else request.name  # The mailbox may be shared.
     phone_numbers = get_phone_search_terms(request.person)
     # A restore erases them again (carry_over.py).
     person_ids = get_merged_person_ids(request.person_id) if request.person_id else ()
-    erased = {"person_ids": sorted(person_ids), "user_id": subject.user_id}
-    outcome = erase_person(person=request.person, user=request.user)
+    erased: dict[str, object] = {"person_ids": sorted(person_ids), "user_id": subject.user_id}
+    if decisions:
+        erased["decisions"] = decisions
+    if not requester.has_record:
+        erased["identities"] = sorted({occurrence.identity.hash for occurrence in requester.occurrences})
+    outcome = erase_person(subject=erased_subject)
     transaction.on_commit(rebuild_later.enqueue)
     request = ErasureRequest.objects.get(pk=request.pk)
     request.outcome = outcome
@@ -208,7 +260,7 @@ def _close_request(
     return request
 
 
-def _get_requester_email(request: ErasureRequest) -> str | None:
+def get_requester_email(request: ErasureRequest) -> str | None:
     person = request.person
     user = request.user
     if person and person.departure_reason == Person.DepartureReason.DIED:
@@ -216,11 +268,14 @@ def _get_requester_email(request: ErasureRequest) -> str | None:
     email = person.preferred_email if person else None
     if email:
         return email
-    return user.email if user else None
+    if user:
+        return user.email
+    # The other readers of a shared mailbox must not learn of the request.
+    return request.email if request.email and not get_requester(request).doubtful_emails else None
 
 
 def _notify_requester(request: ErasureRequest, kind: str, template: str) -> None:
-    if email := _get_requester_email(request):
+    if email := get_requester_email(request):
         queue_email(
             kind=kind,
             to=email,

@@ -1,4 +1,4 @@
-"""The template filter that formats the values of a personal data export."""
+"""The template filters that format the values of a personal data export."""
 
 import datetime
 
@@ -9,6 +9,25 @@ from cms.core.french import french_date
 register = template.Library()
 
 EMPTY_PLACEHOLDER = "–"
+MAX_COLUMNS = 7
+MAX_CELL_LENGTH = 200
+
+
+@register.filter
+def filled(row: dict) -> list[tuple[str, object]]:
+    """Return the (label, value) pairs of an exported row that have a value."""
+    return [(label, value) for label, value in row.items() if readable(value) != EMPTY_PLACEHOLDER]
+
+
+@register.filter
+def as_table(rows: list[dict]) -> dict | None:
+    """Return the headings and the cells of rows that fit in a printed table, or else None."""
+    headings = list(dict.fromkeys(label for row in rows for label, _ in filled(row)))
+    cells = [[readable(row.get(label)) for label in headings] for row in rows]
+    has_long_text = any(len(cell) > MAX_CELL_LENGTH for line in cells for cell in line)
+    if len(rows) == 1 or len(headings) > MAX_COLUMNS or has_long_text:
+        return None
+    return {"headings": headings, "cells": cells}
 
 
 @register.filter

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
@@ -13,15 +14,16 @@ from wagtail.images.models import Image
 from wagtail.models import Page, Revision
 from wagtail.search.models import IndexEntry
 
-from cms.privacy.mentions import Mentions, iter_strings
+from cms.privacy.mentions import Mentions, iter_strings, split_words
 from cms.privacy.retention import declare_retention
-from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
-from cms.site.pages.models import FormAttachment, ImageCredit
+from cms.privacy.table_policies import Erasure, IdentityColumns, declare_no_personal_data, declare_table
+from cms.site.pages.models import ImageCredit
 
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
 
+ADDRESS_PATTERN = re.compile(r"[^\s@]+@[^\s@]+")
 MANUAL_ERASURE_REASON = (
     "Les publications ne sont pas modifiées automatiquement : la rédaction doit les corriger ou les retirer."
 )
@@ -76,8 +78,20 @@ def get_form_submissions(subject: Subject) -> QuerySet[FormSubmission]:
     return submissions.filter(pk__in=own_ids)
 
 
-def get_form_attachments(subject: Subject) -> QuerySet[FormAttachment]:
-    return FormAttachment.objects.filter(submission__in=get_form_submissions(subject))
+def read_form_author(answers: object) -> tuple[str, str]:
+    """Return the name and the first e-mail address in the answers to a form. Either may be empty."""
+    if not isinstance(answers, dict):
+        return "", ""
+    texts = {question: answer.strip() for question, answer in answers.items() if isinstance(answer, str)}
+    names = [answer for question, answer in texts.items() if _asks_for_name(question)]
+    addresses = [answer for answer in texts.values() if ADDRESS_PATTERN.fullmatch(answer)]
+    return " ".join(names), next(iter(addresses), "")
+
+
+def _asks_for_name(question: str) -> bool:
+    """Tell « Votre nom » and « Prénom » from « Nom de l’établissement »."""
+    words = set(split_words(question)) - {"votre", "vos", "et", "de", "famille", "complet"}
+    return bool(words) and words <= {"nom", "prenom"}
 
 
 def get_mentioning_pages(subject: Subject) -> QuerySet[Page]:
@@ -169,6 +183,7 @@ declare_table(
     retention="Douze mois",
     erasure=Erasure.DELETE,
     rows=get_form_submissions,
+    identities=(IdentityColumns("form_data", parse=read_form_author),),
 )
 declare_table(
     "pages.FormAttachment",
@@ -176,7 +191,7 @@ declare_table(
     purpose="Répondre à la personne",
     retention="Douze mois",
     erasure=Erasure.DELETE,
-    rows=get_form_attachments,
+    follows="submission",
     export_columns={"Question": "question", "Fichier": "name"},
 )
 declare_retention(

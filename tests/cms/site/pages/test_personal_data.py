@@ -13,6 +13,7 @@ from cms.privacy.retention import get_retention_rules
 from cms.privacy.subjects import Subject
 from cms.site.pages import personal_data
 from cms.site.pages.models import FormAttachment, ImageCredit
+from tests.association.privacy.services.erasure_helpers import find_rows
 
 pytestmark = pytest.mark.django_db
 
@@ -33,7 +34,7 @@ def test_answers_of_a_person_mention_them_or_are_signed_with_their_address(site)
     assert find() == find(is_self_service=True) == {signed, mentioning}
     assert find(include_mentions=False) == {signed}
     assert find(include_mentions=False, is_self_service=True) == set()
-    assert list(personal_data.get_form_attachments(SUBJECT)) == [own_file]
+    assert find_rows("pages.FormAttachment", SUBJECT) == {own_file}
     [rule] = [rule for rule in get_retention_rules() if rule.code == "pages.forms"]
     assert list(rule.find_expired(mentioning.submit_time)) == [signed]
 
