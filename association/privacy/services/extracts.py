@@ -27,6 +27,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.french import format_list
 from cms.privacy.mentions import Mentions, iter_strings, split_words
+from cms.privacy.subjects import Subject
 from cms.privacy.table_policies import TablePolicy, get_table_policies
 
 READING_REASON = "Réponse à votre demande d’accès à vos données"
@@ -87,21 +88,18 @@ class Extract:
         rows = dict(export.read_rows(policy, self._widest)[0])
         if not rows:
             return
+        rows = review.hide_links(rows)
         is_handled = policy.is_handled_by(self._subject)
         user_id = None if is_handled else self._subject.user_id
         owner = replace(self._subject, include_mentions=False, user_id=user_id, added_rows=frozenset())
         by_key = find_keys(policy, replace(owner, emails=()))
         by_address = find_keys(policy, owner) - by_key
-        by_any_address = find_keys(policy, replace(owner, emails=self._widest.emails)) - by_key
+        by_any_address = find_keys(policy, replace(owner, emails=self._widest.emails))
         certain = find_keys(policy, replace(owner, is_self_service=True)) - by_address
-        worked_on = find_keys(policy, replace(owner, user_id=self._subject.user_id)) if is_handled else set()
         own_occurrences = _group_by_row(policy, self.requester.occurrences)
         stranger_keys = _group_by_row(policy, self.requester.strangers).keys()
-        namesake_keys = _group_by_row(policy, self.requester.namesake_occurrences).keys()
-        others = rows.keys() - by_key - by_any_address - own_occurrences.keys()
-        passages = review.read_passages(policy, {pk: rows[pk] for pk in others}, Mentions(self._widest))
+        mentioning = {}
         for pk, values in rows.items():
-            values = review.hide_links(values)
             if pk in certain and not policy.reviewed_columns:
                 self._rows[policy.model].append(values)
             elif pk in certain:
@@ -110,17 +108,30 @@ class Extract:
                 self._add(policy, pk, values, OTHER_AUTHOR_DOUBT)
             elif pk in own_occurrences:
                 self._add(policy, pk, review.hide_links(review.read_identity(own_occurrences[pk])) or values)
+            elif pk not in by_any_address:
+                mentioning[pk] = values
             elif pk in stranger_keys:
-                self._add(policy, pk, passages.get(pk, values), review.OTHER_NAME_DOUBT)
-            elif pk in by_any_address:
+                self._add(policy, pk, values, review.OTHER_NAME_DOUBT)
+            else:
                 self._add(policy, pk, values, "" if pk in by_address else review.SHARED_ADDRESS_DOUBT)
-            elif pk in worked_on and review.PASSAGE_LABEL not in passages[pk]:
+        if mentioning:
+            self._sort_mentions(policy, mentioning)
+
+    def _sort_mentions(self, policy: TablePolicy, rows: dict[object, dict]) -> None:
+        """Reduce to its passages a row that mentions them, and to its dates one that they only worked on."""
+        worked_on = find_keys(policy, Subject(user_id=self._subject.user_id, include_mentions=False))
+        stranger_keys = _group_by_row(policy, self.requester.strangers).keys()
+        namesake_keys = _group_by_row(policy, self.requester.namesake_occurrences).keys()
+        for pk, values in review.read_passages(policy, rows, Mentions(self._widest)).items():
+            if pk in worked_on and review.PASSAGE_LABEL not in values:
                 if dates := {label: value for label, value in values.items() if isinstance(value, date)}:
                     self._rows[policy.model].append(dates)
+            elif pk in stranger_keys:
+                self._add(policy, pk, values, review.OTHER_NAME_DOUBT)
             elif pk in namesake_keys or self.requester.namesake_ids:
-                self._add(policy, pk, passages[pk], review.NAMESAKE_DOUBT)
+                self._add(policy, pk, values, review.NAMESAKE_DOUBT)
             else:
-                self._add(policy, pk, passages[pk], MENTION_DOUBT)
+                self._add(policy, pk, values, MENTION_DOUBT)
 
     def _add(self, policy: TablePolicy, pk: object, values: dict, doubt: str = "") -> None:
         if names := self._find_other_names(values):

@@ -5,7 +5,14 @@ from types import SimpleNamespace
 import pytest
 from django.apps import apps
 
-from association.privacy.services import erasure, export, remaining_mentions
+from association.privacy.services import (
+    erasure,
+    erasure_choices,
+    export,
+    extracts,
+    identities,
+    remaining_mentions,
+)
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.association.people.accounts.helpers import reauthenticate
@@ -56,5 +63,5 @@ def few_tables(monkeypatch):
         "organisations.OrganisationContact",
         "privacy.ErasureRequest",
     ]
-    for module in (erasure, export):
+    for module in (erasure, erasure_choices, export, extracts, identities):
         monkeypatch.setattr(module, "get_table_policies", lambda: [POLICIES[label] for label in labels])

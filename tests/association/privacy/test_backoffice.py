@@ -15,6 +15,7 @@ from cms.core.dated import today
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
+from tests.association.privacy.services.factories import create_row
 from tests.cms.backoffice.helpers import get_edit_data, get_html
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture
@@ -165,3 +166,34 @@ def test_erasure_requires_reauthentication(staff_client, request_):
     )
     assert response.url.startswith("/compte/reauthenticate/")
     assert ErasureRequest.objects.get().state == ErasureRequest.State.WAITING
+
+
+def test_assistant_is_found_handed_her_data_then_erased(administrator, site):
+    own, namesake = (
+        create_row("organisations.OrganisationContact", name="Léa Durand", email=email, phone=phone)
+        for email, phone in (("lea@chu.invalid", "05 11 11 11 11"), ("durand@ch.invalid", "05 22 22 22 22"))
+    )
+    url = reverse("privacy_extract", args=["organisations-organisationcontact-0", own.pk])
+    assert url in get_html(administrator.get(reverse("global_search"), {"q": "lea durand"}))
+    assert url in get_html(administrator.post(reverse("privacy_search"), {"text": "lea@chu"}))
+
+    assert own.phone not in get_html(administrator.get(url))
+    assert not AuditEntry.objects.filter(action="privacy.disclose").exists()
+    assert own.phone in get_html(administrator.post(url))
+    assert administrator.post(url, {"json": "", "is_reviewed": "1"}).json()["tables"] == []
+    (table,) = administrator.post(url, {"json": ""}).json()["tables"]
+    assert [row["Téléphone"] for row in table["rows"]] == [own.phone]
+
+    administrator.post(f"{url}effacement/", {"received_on": f"{today():%d/%m/%Y}"})
+    request = ErasureRequest.objects.get(name="Léa Durand")
+    choices = {"is_reviewed": "1", "rows": f"organisations.OrganisationContact:{own.pk}"}
+    assert "peut-être un homonyme" in get_html(administrator.get(action_url(request, "effacer")))
+    administrator.post(action_url(request, "effacer"), choices | {"confirmation": "EFFACER"})
+    assert list(type(own).objects.all()) == [namesake]
+    assert administrator.get(url).status_code == 404
+
+
+def test_global_search_hides_people_without_a_record_from_other_roles(staff_client, site):
+    create_row("organisations.OrganisationContact", name="Léa Durand", email="lea@chu.invalid")
+    page = staff_client(Role.COMMUNICATION_OFFICER).get(reverse("global_search"), {"q": "durand"})
+    assert "lea@chu.invalid" not in get_html(page)

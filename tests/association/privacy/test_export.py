@@ -7,6 +7,8 @@ import pytest
 from django.core.serializers.json import DjangoJSONEncoder
 
 from association.privacy.services import export
+from association.privacy.services.extracts import Extract
+from association.privacy.services.requesters import Requester
 from association.privacy.services.subjects import build_subject
 from cms.privacy.table_policies import get_table_policies
 from knowledge.models import GuidelineFeedback
@@ -72,6 +74,18 @@ def test_export_excludes_secrets_and_other_people(fixture):
         assert secret not in text
     other = factories.create_person(first_name="Anne", last_name="Martin", user=factories.UserFactory())
     assert canary_person.CANARY not in exported(other.user).lower()
+
+
+@pytest.mark.slow
+def test_extract_of_staff_has_every_table_and_no_secret(fixture):
+    extract = Extract(Requester(fixture.person, fixture.user))
+    sections = extract.get_sections({candidate.reference for candidate in extract.candidates})
+    text = str([section.rows for section in sections])
+    missing = {policy.model for policy in get_table_policies()} - {
+        section.policy.model for section in sections
+    }
+    assert missing == set()
+    assert [secret for secret in (fixture.user.password, canary_person.SECRET) if secret in text] == []
 
 
 def test_feedback_handler_export_has_date_but_not_author_name(fixture):

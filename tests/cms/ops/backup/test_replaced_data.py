@@ -19,6 +19,7 @@ from association.people.models import ConsentPurpose, Person, PublicProfile, Use
 from association.people.services.consents import has_consented, record_consent
 from association.privacy.models import ErasureRequest
 from association.privacy.services.expiring import keep_people
+from association.privacy.services.identities import Identity
 from association.privacy.services.periods import get_period_lengths, set_retention_period
 from association.privacy.services.purge import purge
 from association.privacy.services.requests import grant_request, receive_request
@@ -34,6 +35,7 @@ from newsletter.audiences.services.suppression_list import suppress
 from newsletter.issues.models import IssuePage
 from newsletter.issues.services import create_issue
 from tests.association.finance.factories import make_invoice, reload_invoice, set_finance_settings
+from tests.association.privacy.services.factories import create_row
 from tests.clock import advance_clock
 from tests.factories import create_person
 from tests.knowledge.factories import create_published_guideline, get_guideline_status, publish_next_version
@@ -181,6 +183,21 @@ def test_erased_person_does_not_come_back_but_one_deleted_by_mistake_does():
     assert losses == []
     assert list(Person.objects.filter(pk__in=[erased.pk, deleted.pk])) == [deleted]
     assert ErasureRequest.objects.get().state == ErasureRequest.State.DONE
+
+
+def test_erased_assistant_does_not_come_back_and_her_colleague_stays():
+    mailbox = "direction@chu.invalid"
+    contacts = [
+        create_row("organisations.OrganisationContact", name=name, email=mailbox)
+        for name in ("Léa Durand", "Marc Roux")
+    ]
+    officer = User.objects.create_superuser(email="dpo@reseau.invalid")
+    with lost_by_a_restore() as losses:
+        request = receive_request(identity=Identity("Léa Durand", mailbox), received_on=today(), by=officer)
+        grant_request(request=request, by=officer)
+    assert losses == []
+    assert list(type(contacts[1]).objects.all()) == [contacts[1]]
+    assert ErasureRequest.objects.values_list("state", "name").get() == ("done", "")
 
 
 def test_people_whom_staff_have_kept_outlast_the_next_purge():
