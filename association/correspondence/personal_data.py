@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
+from email.utils import parseaddr
 from typing import TYPE_CHECKING
 
 from django.db.models import Q, QuerySet
@@ -11,7 +12,7 @@ from django.utils import timezone
 from association.correspondence.models import Correspondence
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
-from cms.privacy.table_policies import Erasure, declare_table
+from cms.privacy.table_policies import Erasure, IdentityColumns, declare_table
 
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
@@ -65,6 +66,7 @@ declare_table(
         "Texte": lambda row: row.plain_text,
     },
     reviewed_columns=("Objet", "Expéditeur", "Texte"),
+    identities=(IdentityColumns("sender", parse=parseaddr),),
     erase=erase_correspondence,
 )
 declare_retention(

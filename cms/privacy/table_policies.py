@@ -54,7 +54,7 @@ class IdentityColumns:
         email: The field of the e-mail address.
         name: The fields of the name, first name first.
         details: The other fields about them, if the rest of the row is about other people.
-        parse: A function that returns (name, address), if `email` is a JSON field that holds both.
+        parse: A function that returns (name, address), if `email` is a field that holds both.
     """
 
     email: str = ""

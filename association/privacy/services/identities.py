@@ -154,12 +154,14 @@ def _get_source(policy: TablePolicy, rank: int) -> str:
 
 def _narrow(rows: QuerySet, columns: IdentityColumns, text: str) -> QuerySet:
     """Filter to the rows that may match, so that a large table is not read whole."""
-    if not columns.name and not columns.parse:
+    if columns.parse:
+        return rows
+    if not columns.name:
         words = text.split()[:MAX_SEARCH_WORDS]
         return rows.filter(Q(*((f"{columns.email}__icontains", word) for word in words)))
     if text and hasattr(rows.model, "search_text"):
         return search_words(rows, ["search_text"], text)
-    return rows.exclude(**dict.fromkeys(columns.fields, "")) if columns.name else rows
+    return rows.exclude(**dict.fromkeys(columns.fields, ""))
 
 
 def _read(policy: TablePolicy, rank: int, rows: QuerySet) -> Iterator[Occurrence]:

@@ -99,6 +99,7 @@ WANTED = {
 }
 #: Text columns whose mentions are erased by a dedicated function of their table.
 ERASED_BY_THE_TABLE = {
+    "privacy.ErasureRequest": ("name", "email", "answer"),
     "catalogue.Trainer": ("qualifications", "presentation"),
     "imports.ImportBatch": ("file_name", "notes", "error", "headings"),
     "imports.ImportRow": ("raw", "values", "changes", "messages", "title", "keys"),

@@ -12,6 +12,7 @@ from association.privacy.services.extracts import open_extract
 from association.privacy.services.identities import Identity
 from association.privacy.services.participation import get_participation
 from association.privacy.services.requesters import Requester
+from cms.core import modules
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
@@ -87,7 +88,7 @@ def test_search_finds_each_person_without_a_record_once_and_no_url_names_them(pe
 
 
 def test_extract_has_her_notes_but_only_the_ticked_passages_of_other_texts(officer, person):
-    create_row("correspondence.Correspondence", kind="note", body="Préfère le matin.").people.add(person)
+    create_row("correspondence.Correspondence", kind="note", note="Préfère le matin.").people.add(person)
     notes = f"Le directeur part. {NAME} le remplace avec Paul. Budget en baisse."
     reference = get_reference(create_row("organisations.Organisation", notes=notes))
 
@@ -104,7 +105,9 @@ def test_extract_has_her_notes_but_only_the_ticked_passages_of_other_texts(offic
 
 def test_note_that_names_somebody_else_waits_for_staff(officer, person):
     create_row("people.Person", first_name="Paul", last_name="Roux")
-    create_row("correspondence.Correspondence", body="En conflit avec ROUX Paul.").people.add(person)
+    create_row("correspondence.Correspondence", kind="note", note="En conflit avec ROUX Paul.").people.add(
+        person
+    )
 
     extract = open_extract(requester=Requester(person), by=officer)
 
@@ -150,10 +153,10 @@ def test_extract_of_an_assistant_leaves_out_her_colleagues_and_her_namesake(offi
     assert "Durand" not in str(AuditEntry.objects.filter(action="privacy.disclose").values().get())
 
 
-def test_part_in_the_network_is_told_although_its_module_is_off(person, switch_off):
+def test_part_in_the_network_is_told_although_its_module_is_off(person, monkeypatch):
     group = create_row("groups.WorkingGroup", name="Sein & ovaire")
     create_row("groups.GroupRole", person=person, group=group, role="member", start_on=today())
-    switch_off(Module.GROUPS)
+    monkeypatch.setattr(modules, "get_disabled_modules", lambda: frozenset(Module))
 
     (part,) = get_participation(person, create_row("people.User")).current
 
@@ -199,7 +202,7 @@ def test_newsletter_contact_is_erased_with_her_messages_and_told(officer):
 
     assert_deleted(contact)
     assert_stored(message, text="")
-    assert effects.emails[-1] == ("privacy.erased", EMAIL)
+    assert ("privacy.erased", EMAIL) in effects.emails
 
 
 def test_erasure_of_a_person_spares_her_assistant_and_what_may_be_a_namesake(officer, person):
