@@ -34,6 +34,7 @@ from association.privacy.services.requesters import Requester
 from cms.backoffice import detail_buttons
 from cms.backoffice.global_search import Result
 from cms.backoffice.views.base import AuthenticatedRequest, PermissionCheckedMixin
+from cms.backoffice.views.inspection import PostedButton
 from cms.site.pages.models import NetworkSettings
 
 TITLE = "Tout ce que nous savons"
@@ -43,10 +44,7 @@ TITLE = "Tout ce que nous savons"
 def get_extract_buttons(record: Model, user: User) -> list[Button]:
     if not isinstance(record, Person) or not user.has_perm(DISCLOSE_PERMISSION):
         return []
-    url = get_extract_url(record)
-    # The click posts, because the reading is logged. Without a script, the link leads to a button that does.
-    posts = {"data-controller": "w-action", "data-action": "w-action#post", "data-w-action-url-value": url}
-    return [Button(TITLE, url=url, icon_name="doc-full", attrs=posts, priority=50)]
+    return [PostedButton(TITLE, url=get_extract_url(record), icon_name="doc-full", priority=20)]
 
 
 def load_requester(source: str, pk: int) -> Requester:

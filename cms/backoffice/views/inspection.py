@@ -206,6 +206,11 @@ class ActionButton(TypedDict):
     is_primary: bool
     #: The label and the URL of the other choice, which is shown beside a primary action, with equal weight.
     alternative: NotRequired[tuple[str, str] | None]
+    is_posted: NotRequired[bool]
+
+
+class PostedButton(Button):
+    """A menu button whose click posts to its URL. Without a script, it is a link to the same URL."""
 
 
 class PrimaryButton(HeaderButton):
@@ -223,6 +228,7 @@ def _convert_button(button: BaseButton) -> ActionButton:
         "icon": button.icon_name or "",
         "is_destructive": button.icon_name == "bin" or isinstance(button, DestructiveButton),
         "is_primary": isinstance(button, PrimaryButton),
+        "is_posted": isinstance(button, PostedButton),
     }
 
 
