@@ -74,7 +74,7 @@ declare_table(
     erase=erase_deliveries,
     erase_first=True,  # Before the contact, which identifies these rows, is erased.
     is_history=True,
-    hidden=("address_hash", "values", "lease_owner", "lease_until"),
+    hidden=("address_hash", "values", "lease_owner", "lease_until", "domain", "is_in_first_batch"),
     active_filter=is_delivery_in_use,
     identities=(),
 )

@@ -60,7 +60,7 @@ MANUAL_CORRECTION_NOTICE = (
     "terminez par « Effacer des historiques ». Un document remplacé garde son nom de fichier et "
     "ses anciennes versions : supprimez-le plutôt."
 )
-POSTAL_REPLY_NOTICE = "Sans adresse e-mail : répondez par courrier."
+POSTAL_REPLY_NOTICE = "Sans adresse e-mail à son nom : répondez par courrier."
 SETTLED_NOTICE = (
     "La dernière recherche n’a plus rien trouvé à corriger. Elle ne porte que sur ce que vous avez saisi : "
     "refaites-la si la personne avait un autre nom, une autre adresse ou un autre téléphone."

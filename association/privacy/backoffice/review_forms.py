@@ -12,8 +12,8 @@ from django import forms
 from association.privacy.services.review import Candidate
 from cms.privacy.table_policies import TablePolicy
 
-#: Longer lists open on request.
-MAX_UNFOLDED_ROWS = 3
+#: With more rows in all, each table opens on request.
+MAX_UNFOLDED_ROWS = 8
 
 
 @dataclass(frozen=True)
@@ -41,10 +41,6 @@ class ReviewGroup:
     def ticked_count(self) -> int:
         return len([row for row in self.rows if row.is_ticked])
 
-    @property
-    def is_open(self) -> bool:
-        return len(self.rows) <= MAX_UNFOLDED_ROWS and not self.policy.is_history
-
 
 class ReviewForm(forms.Form):
     """The ticks and the texts are not fields: there may be thousands, and an unknown one is ignored."""
@@ -55,6 +51,10 @@ class ReviewForm(forms.Form):
     def __init__(self, *args: Any, candidates: Iterable[Candidate] = (), **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.candidates = list(candidates)
+
+    @property
+    def is_unfolded(self) -> bool:
+        return len(self.candidates) <= MAX_UNFOLDED_ROWS
 
     @property
     def ticked(self) -> set[str] | None:

@@ -31,8 +31,8 @@ VERSION = 1
 #: These limits apply per table to self-service exports, because a user may have created rows in a loop.
 MAX_ROWS_PER_TABLE = 3000
 MAX_CHARACTERS_PER_TABLE = 500_000
-#: These search fields are computed from other fields, and are not exported.
-DERIVED_FIELDS = ("search_text", "name_key")
+#: These fields serve a search or an order, and are not exported.
+DERIVED_FIELDS = ("search_text", "name_key", "sort_order")
 
 ON_REQUEST_MESSAGE = "Le réseau vous l’envoie sur demande."
 

@@ -11,6 +11,7 @@ from django.utils.html import conditional_escape, strip_tags
 
 from association.involvements.registry import Involvement, Reading, Topic, get_all_involvements
 from association.people.models import Person, User
+from cms.core.dated import today
 
 #: Their texts may be about other people, so they are only in the tables, where staff sort them.
 UNSORTED_TOPICS = (Topic.NOTES, Topic.EMAILS, Topic.CHANGES)
@@ -22,6 +23,10 @@ MAX_PAST_FACTS = 5
 class Fact:
     text: str
     day: date | None
+
+    @property
+    def is_future(self) -> bool:
+        return self.day is not None and self.day > today()
 
 
 @dataclass
