@@ -61,6 +61,7 @@ def test_buttons_beyond_the_fifth_go_to_the_fields(admin_client, person, monkeyp
     page = admin_client.get(person.get_backoffice_url())
     labels = [action["label"] for action in get_actions_in_sight(page)]
     assert len(labels) == 5
+    assert "Tout ce que nous savons" in labels
     departure = reverse("person:deces-ou-depart", args=[person.pk])
     assert {departure, *(button.url for button in added)} <= get_linked_paths(page)
 
