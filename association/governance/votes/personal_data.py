@@ -14,6 +14,7 @@ from association.governance.meetings.personal_data import (
 from association.governance.models import (
     Ballot,
     Candidate,
+    Elector,
     Interest,
     Presence,
     RegisterEntry,
@@ -65,6 +66,15 @@ def get_subject_interests(subject: Subject) -> QuerySet[Interest]:
     return Interest.objects.filter(own if subject.is_self_service else own | named)
 
 
+def get_subject_electors(subject: Subject) -> QuerySet[Elector]:
+    """Return the votes cast by or for the subject. Staff check those of a deputy or a proxy holder first."""
+    person = subject.person_id or 0
+    own = Q(presence__person=person) | Q(caster__person=person, presence=None)
+    if subject.is_self_service and not subject.include_mentions:
+        return Elector.objects.filter(own)
+    return Elector.objects.filter(own | Q(participant__person=person) | Q(caster__person=person))
+
+
 def erase_interests(rows: QuerySet[Interest], subject: Subject) -> None:
     """Blank the reason of the subject's own interests, but not of those they only recorded as a secretary."""
     person_ids = [subject.person_id]
@@ -93,6 +103,7 @@ declare_table(
     "Votes à exprimer en séance ; le choix, quand le vote n’est pas secret",
     **ARCHIVE_OPTIONS,
     person=("participant__person", "caster__person", "presence__person"),
+    rows=get_subject_electors,
     related=("ballot__resolution__item",),
     export_columns={
         "Vote": lambda row: get_resolution_label(row.ballot),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -9,16 +10,16 @@ from functools import cached_property
 
 from django.db.models import Q, QuerySet
 
-from association.membership.joining.rules.applications import ERASED_CONTACT_EMAIL
 from association.people.models import Person, PersonEmail, User
 from cms.backoffice.search import MAX_SEARCH_WORDS, search_words
 from cms.core.cleaners import fold_text
-from cms.mail.personal_data import ERASED_ADDRESS
 from cms.privacy.mentions import REDACTED_PLACEHOLDER, split_words
 from cms.privacy.table_policies import IdentityColumns, TablePolicy, get_table_policies
 from cms.security.keys import make_stable_hash
 
 TITLES = frozenset({"m", "mme", "mlle", "monsieur", "madame", "dr", "docteur", "pr", "professeur"})
+#: What an erasure leaves in a field that cannot be empty.
+ERASED_ADDRESS_PATTERN = re.compile(r"efface@\w+\.invalid")
 MAX_NAME_LENGTH = 255
 MAX_EMAIL_LENGTH = 254
 
@@ -173,7 +174,7 @@ def _read(policy: TablePolicy, rank: int, rows: QuerySet) -> Iterator[Occurrence
             name = " ".join(filter(None, values[: len(columns.name)]))
             email = values[-1] if columns.email else ""
         name = " ".join(name.replace(REDACTED_PLACEHOLDER, "").split())[:MAX_NAME_LENGTH]
-        if not email or email in (ERASED_ADDRESS, ERASED_CONTACT_EMAIL) or len(email) > MAX_EMAIL_LENGTH:
+        if not email or ERASED_ADDRESS_PATTERN.fullmatch(email) or len(email) > MAX_EMAIL_LENGTH:
             email = ""
         identity = Identity(name, email.lower())
         if identity.words or identity.email:

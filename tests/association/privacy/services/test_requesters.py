@@ -29,7 +29,7 @@ TABLES = (
     "people.Person", "people.User", "account.EmailAddress", "people.PersonEmail", "privacy.ErasureRequest",
     "organisations.Organisation", "organisations.OrganisationContact", "membership.Application",
     "audiences.Contact", "registration.SignUpRequest", "wagtailforms.FormSubmission", "outbox.Message",
-    "outbox.Attachment", "correspondence.Correspondence",
+    "governance.Elector", "outbox.Attachment", "correspondence.Correspondence",
 )  # fmt: skip
 
 
@@ -113,6 +113,21 @@ def test_note_that_names_somebody_else_waits_for_staff(officer, person):
 
     assert "conflit" not in read(extract)
     assert [row.doubt for row in extract.candidates] == ["Cite aussi Paul Roux."]
+
+
+def test_vote_that_her_deputy_cast_waits_for_staff(officer, person):
+    holder = create_row("governance.Participant", person=person)
+    votes = [
+        create_row("governance.Elector", participant=holder, caster=holder, presence=presence)
+        for presence in (
+            create_row("governance.Presence", person=person),
+            create_row("governance.Presence", person=create_row("people.Person")),
+        )
+    ]
+
+    extract = open_extract(requester=Requester(person), by=officer)
+
+    assert [(row.pk, row.is_presumed) for row in extract.candidates] == [(votes[1].pk, False)]
 
 
 def test_extract_hides_personal_links(officer):
