@@ -77,7 +77,7 @@ class Account:
     @cached_property
     def unpaid(self) -> list[Invoice]:
         """The invoices that have a balance, latest first."""
-        return list(self.invoices.with_sums().unpaid())
+        return list(self.invoices.unpaid())
 
     @property
     def owed(self) -> Decimal:

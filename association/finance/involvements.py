@@ -1,7 +1,8 @@
 """What a record tells of its invoices and payments, and its line « Reste dû »."""
 
 from collections.abc import Sequence
-from functools import cached_property
+from datetime import date
+from functools import cached_property, lru_cache
 from typing import Any
 
 from django.db.models import F, Model, Q, QuerySet
@@ -18,6 +19,7 @@ from association.involvements.sentences import offer_transitions
 from association.people.models import User
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
+from cms.core.dated import today
 from cms.core.french import ZERO_EUROS, euros, french_date
 
 VIEW_PERMISSION = "finance.view_invoice"
@@ -47,6 +49,12 @@ def link_to_statement(text: str, customer: Model) -> str:
 
 def describe_absorbed(body: Model, account: Account) -> str:
     return format_html("Au nom de « {} » : {}", link_to_record(body), describe_account(account))
+
+
+@lru_cache(maxsize=1)
+def _get_balances(day: date) -> QuerySet[Invoice]:
+    """Return a queryset to filter. It is built once a day, because that takes longer than to run it."""
+    return Invoice.objects.with_balance().annotate(successor_name=F("transferred_to__customer_name"))
 
 
 class LedgerInvolvement[Row: Model](Involvement[Row]):
@@ -86,8 +94,7 @@ class Invoices(LedgerInvolvement[Invoice]):
         return self.is_unpaid
 
     def prepare(self, rows: QuerySet[Invoice], reading: Reading) -> QuerySet[Invoice]:
-        invoices = rows.with_sums()  # type: ignore[attr-defined]
-        return invoices.annotate(successor_name=F("transferred_to__customer_name"))
+        return _get_balances(today()).filter(pk__in=rows.values("pk"))
 
     def describe(self, row: Any, reading: Reading) -> Sentence:
         from association.finance.backoffice.actions import RecordPaymentView, RemindView

@@ -26,7 +26,6 @@ from association.organisations.models import Organisation
 from association.people.models import Person
 from cms.core.account_field import account_field
 from cms.core.cleaners import MAX_URL_LENGTH
-from cms.core.dated import today
 from cms.core.fields import CleanedField
 from cms.core.french import ZERO_EUROS, format_count, french_date, round_to_cents
 from cms.core.modules import Module, ModuleFieldsMixin
@@ -313,19 +312,8 @@ class Invoice(CustomerRecord):
 
     @cached_property
     def state(self) -> str:
-        """An `InvoiceState` value, as `with_balance()` annotates it. Without the sums it costs a query."""
-        if not hasattr(self, "outstanding_sum"):
-            return Invoice.objects.with_sums().get(pk=self.pk).state
-        if self.is_credit_note:
-            return InvoiceState.CREDIT_NOTE
-        if self.outstanding > 0:
-            is_past_deadline = self.deadline is not None and self.deadline < today()
-            if is_past_deadline and not self.owes_only_refund:
-                return InvoiceState.LATE
-            return InvoiceState.PARTLY if self.paid else InvoiceState.TO_PAY
-        if self.written_off:
-            return InvoiceState.WRITTEN_OFF
-        return InvoiceState.CREDITED if self.credited and not self.paid else InvoiceState.PAID
+        """An `InvoiceState` value. It costs a query, unless `with_balance()` has annotated it."""
+        return Invoice.objects.with_balance().values_list("state", flat=True).get(pk=self.pk)
 
     @property
     def status_display(self) -> str:

@@ -1,4 +1,4 @@
-"""Querysets of the ledger. Balances and deadlines are written here only."""
+"""Querysets of the ledger. Balances, states and the rule for overdue invoices are written here only."""
 
 from __future__ import annotations
 
@@ -204,15 +204,6 @@ class InvoiceQuerySet(LedgerQuerySet):
         if on is None and "outstanding_sum" in self.query.annotations:
             return cast("InvoiceQuerySet[WithAnnotations[Invoice, Balance]]", self)
         return self.annotate(**build_balance(self.model, on))
-
-    def with_sums(self) -> Self:
-        """Annotate what `with_balance()` does, except `state`, whose SQL takes the longest to build.
-
-        Each invoice works out its own state, on which the query cannot filter.
-        """
-        balance = build_balance(self.model, None)
-        del balance["state"]
-        return self.annotate(**balance)
 
     def unpaid(self, on: date | None = None) -> InvoiceQuerySet[WithAnnotations[Invoice, Balance]]:
         """Return the invoices that have an outstanding balance, overdue or not."""

@@ -15,7 +15,7 @@ from django.utils.http import urlencode
 from django.utils.text import Truncator
 
 from association.involvements.registry import Line, Sentence, Topic
-from association.involvements.story import Entry, Holding, Story
+from association.involvements.story import Holding, Story
 from cms.backoffice.views.inspection import SUMMARY_TAB, DeferredSections, RecordInspectView
 
 if TYPE_CHECKING:
@@ -139,11 +139,8 @@ class Thread:
         self.topic = Topic(asked_topic) if asked_topic in Topic.values else None
         paginator = Paginator(story.get_events(self.topic), ENTRIES_PER_PAGE)
         self.page: Page = paginator.get_page(request.GET.get(PAGE_PARAMETER))
-
-    @cached_property
-    def entries(self) -> list[tuple[Entry, Details]]:
-        entries = self.story.get_entries(self.page.object_list)
-        return [(entry, fold_details(entry.sentence.details)) for entry in entries]
+        entries = story.get_entries(self.page.object_list)
+        self.entries = [(entry, fold_details(entry.sentence.details)) for entry in entries]
 
     @cached_property
     def topic_links(self) -> list[TopicLink]:
@@ -187,7 +184,8 @@ class SummarySection:
 
     @cached_property
     def lines(self) -> list[SummaryLine]:
-        return build_lines(self.view.story)
+        """The thread is read first, since it loads the rows of the lines with its own."""
+        return build_lines(self.thread.story)
 
     @cached_property
     def note_box(self) -> object | None:

@@ -1,7 +1,7 @@
 """What the involvements tell of one record to one user: its five lines, its thread, and what it holds.
 
 One light query for each involvement gives the keys and the dates of its rows. Only the rows that are shown
-are then loaded, so the number of queries does not grow with the record.
+are then loaded, so the number of queries depends on their kinds, and not on the size of the record.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from datetime import UTC, date, datetime
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from django.db.models import BooleanField, ExpressionWrapper, Model
+from django.db.models import BooleanField, ExpressionWrapper, Model, QuerySet
 from django.utils import timezone
 
 from association.involvements.registry import (
@@ -76,7 +76,7 @@ class Story:
             if involvement.get_paths(self.reading) and involvement.is_readable(self.reading)
         }
         self._dates: dict[str, list[dict[str, Any]]] = {}
-        self._loaded: dict[str, dict[Any, Model]] = defaultdict(dict)
+        self._loaded: dict[str, dict[Any, Model]] = {}
 
     def count_by_topic(self) -> dict[Topic, int]:
         """Return the number of entries of the thread under each topic that has any."""
@@ -92,15 +92,14 @@ class Story:
     def get_entries(self, events: Iterable[Event]) -> list[Entry]:
         """Return the entries of some events, such as one page of `get_events()`."""
         events = list(events)
-        keys = defaultdict(list)
+        keys = defaultdict(set)
         for event in events:
-            keys[event.code].append(event.key)
-        for code in keys:
-            self._load(code, keys[code])
+            keys[event.code].add(event.key)
+        rows = {code: self._load(self.involvements[code], keys[code]) for code in keys}
         entries = []
         for event in events:
             involvement = self.involvements[event.code]
-            row = self._loaded[event.code].get(event.key)
+            row = rows[event.code].get(event.key)
             if row is None:
                 continue  # A colleague has just deleted it.
             describe = involvement.describe if event.is_start else involvement.describe_end
@@ -109,7 +108,7 @@ class Story:
 
     def get_lines(self) -> dict[Line, list[str]]:
         """Return the items of each line. A line of which the user may read nothing is left out."""
-        items = defaultdict(list)
+        items: dict[Line, list[str]] = defaultdict(list)
         for involvement in self.involvements.values():
             if line := involvement.get_line(self.reading):
                 rows = self.get_current_rows(involvement)
@@ -132,7 +131,7 @@ class Story:
         holdings = []
         for involvement in sorted(self.involvements.values(), key=_get_topic_rank):
             keys = self._get_current_keys(involvement)
-            rows = self._fetch(involvement, keys, involvement.max_held).values()
+            rows = self._select(involvement, keys)[: involvement.max_held] if keys else []
             sentences = [involvement.describe(row, self.reading) for row in rows]
             actions = involvement.get_actions(self.reading)
             if sentences or actions:
@@ -141,7 +140,7 @@ class Story:
 
     def get_current_rows(self, involvement: Involvement) -> list[Model]:
         """Return the current rows of an involvement, in the order of its `prepare()`."""
-        return list(self._fetch(involvement, self._get_current_keys(involvement)).values())
+        return list(self._load(involvement, self._get_current_keys(involvement)).values())
 
     def _get_current_keys(self, involvement: Involvement) -> set[Any]:
         if involvement.get_current_filter() is None:
@@ -191,16 +190,17 @@ class Story:
         }
         return sorted(events, reverse=True)
 
-    def _load(self, code: str, keys: Iterable[Any]) -> None:
-        self._fetch(self.involvements[code], set(keys) - self._loaded[code].keys())
+    def _load(self, involvement: Involvement, keys: set[Any]) -> dict[Any, Model]:
+        """Return these rows by key. Those that a line will ask for come with them, in the same query."""
+        loaded = self._loaded.get(involvement.code, {})
+        if not keys <= loaded.keys():
+            line_keys = self._get_current_keys(involvement) if involvement.get_line(self.reading) else set()
+            loaded = {row.pk: row for row in self._select(involvement, keys | line_keys)}
+            self._loaded[involvement.code] = loaded
+        return {key: row for key, row in loaded.items() if key in keys}
 
-    def _fetch(self, involvement: Involvement, keys: set[Any], limit: int | None = None) -> dict[Any, Model]:
-        if not keys:
-            return {}
-        rows = involvement.prepare(involvement.get_rows().filter(pk__in=keys), self.reading)
-        fetched = {row.pk: row for row in rows[:limit]}
-        self._loaded[involvement.code] |= fetched
-        return fetched
+    def _select(self, involvement: Involvement, keys: set[Any]) -> QuerySet:
+        return involvement.prepare(involvement.get_rows().filter(pk__in=keys), self.reading)
 
 
 def _get_topic_rank(involvement: Involvement) -> int:

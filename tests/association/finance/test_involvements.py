@@ -103,7 +103,7 @@ def test_person_owes_only_what_is_in_their_own_name(create_staff_user):
     assert "À récupérer" in held
 
 
-def test_light_queries_agree_with_the_balance_in_every_state():
+def test_light_filter_agrees_with_the_balance_in_every_state():
     public = factories.OrganisationFactory(sector="public")
     for fields in ({}, {"due_on": ago(0)}, {"organisation": public}, {"unexplained_refund": 60}):
         for paid in (0, 40, 100):
@@ -115,7 +115,6 @@ def test_light_queries_agree_with_the_balance_in_every_state():
                 lost.write_offs.create(amount=100 - paid, written_off_on=ago(0), reason="Liquidation")
     states = dict(Invoice.objects.with_balance().values_list("pk", "state"))
     assert set(states.values()) == set(InvoiceState.values)
-    assert {invoice.pk: invoice.state for invoice in Invoice.objects.with_sums()} == states
     assert list(Invoice.objects.filter(build_is_unpaid(Invoice))) == list(Invoice.objects.unpaid())
 
 

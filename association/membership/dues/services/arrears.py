@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import date
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from django.db.models import F
+from django.db.models import F, QuerySet
 
 from association.finance.models import Invoice
 from association.finance.querysets import round_sum
@@ -36,11 +37,7 @@ def get_voting_rights(
     """Return the VotingRight of several organisations, given and keyed by primary key, in two queries."""
     on = on or today()
     unpaid: dict[int, list[rules.UnpaidDue]] = {pk: [] for pk in organisations}
-    calls = Invoice.objects.filter(organisation__in=unpaid, due__isnull=False).unpaid(on)
-    # Nobody is asked to pay a refund that staff have yet to explain.
-    calls = calls.filter(outstanding_sum__gt=F("unexplained_refund"))
-    asked = round_sum(F("outstanding_sum") - F("unexplained_refund"))
-    rows = calls.values_list("organisation", "due__year", asked, "deadline", "due__has_assumed_deadline")
+    rows = _get_unpaid_calls(on).filter(organisation__in=unpaid)
     # Nobody loses a vote over dues that staff cannot see.
     if is_available(Due):
         for pk, year, outstanding, due_on, is_assumed in rows:
@@ -51,3 +48,13 @@ def get_voting_rights(
             unpaid[pk].append(rules.UnpaidDue(year, round_to_cents(outstanding), deadline))
     rule = DuesSettings.current().arrears_rule
     return {pk: rules.evaluate_voting_right(unpaid_dues, rule, on) for pk, unpaid_dues in unpaid.items()}
+
+
+@lru_cache(maxsize=1)
+def _get_unpaid_calls(on: date) -> QuerySet[Invoice, tuple]:
+    """Return a queryset to filter. It is kept, because building it takes longer than running it."""
+    calls = Invoice.objects.filter(due__isnull=False).unpaid(on)
+    # Nobody is asked to pay a refund that staff have yet to explain.
+    calls = calls.filter(outstanding_sum__gt=F("unexplained_refund"))
+    asked = round_sum(F("outstanding_sum") - F("unexplained_refund"))
+    return calls.values_list("organisation", "due__year", asked, "deadline", "due__has_assumed_deadline")
