@@ -57,11 +57,14 @@ def _tell_roles(roles: list[GroupRole], has_groups: bool) -> YearFacts:
     names: dict[str, dict[int, str]] = defaultdict(dict)
     for role in sorted(roles, key=lambda role: role.role != GroupRole.Role.LEAD):
         remark = " (animation)" if role.role == GroupRole.Role.LEAD else ""
-        names[role.group.name].setdefault(role.person_id, role.person.formal_name + remark)
+        name = "" if role.person.is_erased else role.person.formal_name + remark
+        names[role.group.name].setdefault(role.person_id, name)
     person_count = len({role.person_id for role in roles})
     facts = YearFacts(Chapter.GROUPS, row_heading=ROW_HEADING, figures={"Membres de groupes": person_count})
     for group in sorted(names, key=lambda group: (-len(names[group]), group)):
-        facts.rows[group] = {"Membres": list(names[group].values())}
+        facts.rows[group] = {"Membres": list(filter(None, names[group].values()))}
+    if any(role.person.is_erased for role in roles):
+        facts.coverage.append("Une personne dont la fiche est effacée est comptée sans être nommée.")
     if roles:
         people = f"{format_count(person_count, 'personne')} {agree(person_count, 'a', 'ont')}"
         facts.sentences.append(f"{people} fait partie de {format_count(len(names), 'groupe')}.")

@@ -19,7 +19,8 @@ a module, add it to `Module`, `DESCRIPTIONS`, `PACKAGES` and `MAIL_KINDS`, then 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterator
+from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import cache
 from typing import Any
@@ -182,6 +183,16 @@ def get_disabled_modules() -> frozenset[Module]:
     most once, even without a page cache.
     """
     return _reader.get()()
+
+
+@contextmanager
+def ignore_switches() -> Iterator[None]:
+    """Treat every module as on, to ask who may read what was stored while it was."""
+    token = _reader.set(frozenset)
+    try:
+        yield
+    finally:
+        _reader.reset(token)
 
 
 def is_enabled(*modules: Module) -> bool:

@@ -39,7 +39,7 @@ def get_statement_data(statement: Statement) -> dict:
         "numbers": " · ".join(f"N° {name} : {number}" for name, number in numbers.items() if number),
         "period": statement.period,
         "scope": statement.scope,
-        "is_extract": bool(statement.omitted),
+        "is_extract": statement.is_extract,
         "sections": [_get_section_data(section) for section in statement.sections],
         "next_steps": statement.next_steps,
         "signatory": "".join(hook() for hook in hooks.get_hooks("get_network_signatory")),

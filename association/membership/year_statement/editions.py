@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Self
 
 from association.involvements.registry import Involvement, Reading, get_involvements
 from association.organisations.models import Organisation
+from cms.core.modules import ignore_switches
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -23,8 +24,9 @@ def get_yearly_involvements() -> list[Involvement]:
     ]
 
 
+@ignore_switches()
 def get_hidden_codes(user: User) -> frozenset[str]:
-    """Return the codes of the yearly involvements that a colleague may not read."""
+    """Return the codes of the yearly involvements that a colleague may not read, be they on or off."""
     reading = Reading(Organisation(), user)
     return frozenset(row.code for row in get_yearly_involvements() if not row.is_readable(reading))
 
@@ -52,14 +54,9 @@ class Edition:
         """The `key` of its stored documents."""
         return f"{self.year}:{' '.join(sorted(self.omitted))}:{' '.join(sorted(self.permissions))}"
 
-    @property
-    def subject(self) -> str:
-        if self.omitted:
-            return f"{self.year}, extrait"
-        return f"{self.year}, exemplaire des représentants" if self.permissions else str(self.year)
-
+    @ignore_switches()
     def is_readable(self, user: User) -> bool:
-        """Return whether a colleague's own screens show all that this edition holds."""
+        """Return whether a colleague's roles show all that this edition holds. It outlasts its modules."""
         if not user.has_perms([ISSUE_PERMISSION, *self.permissions]):
             return False
         return get_hidden_codes(user) <= self.omitted

@@ -68,7 +68,7 @@ def issue_statement(*, statement: Statement) -> IssuedDocument:
         record=organisation,
         data=documents.get_statement_data(statement),
         key=edition.key,
-        subject=edition.subject,
+        subject=statement.subject,
     )
 
 

@@ -80,7 +80,8 @@ class Statement:
 
     Attributes:
         scope: The sentences that say which other organisations are counted with it.
-        omitted: The codes of the involvements that were not asked.
+        omitted: The codes of the involvements that its reader may not read.
+        is_extract: Whether one of these had something to tell.
         has_restricted_columns: Whether it is for a representative.
         has_left: Whether it is no longer a member, and so has nothing left to do.
     """
@@ -90,6 +91,7 @@ class Statement:
     scope: list[str]
     omitted: frozenset[str]
     facts: list[YearFacts] = field(default_factory=list)
+    is_extract: bool = False
     has_restricted_columns: bool = False
     has_left: bool = False
 
@@ -114,6 +116,14 @@ class Statement:
             if self.has_restricted_columns and any(column in cells for cells in facts.rows.values())
         }
         return Edition(self.year.number, self.omitted, frozenset(permissions))
+
+    @property
+    def subject(self) -> str:
+        """The `subject` of its stored document."""
+        year = self.year.number
+        if self.is_extract:
+            return f"{year}, extrait"
+        return f"{year}, exemplaire des représentants" if self.edition.permissions else str(year)
 
     @property
     def sections(self) -> list[Section]:
@@ -166,9 +176,11 @@ def get_statements(
     year = Year(number, list(members), owners)
     statements = {key: Statement(member, year, scopes[key], omitted) for key, member in members.items()}
     for involvement in get_yearly_involvements():
-        if involvement.code not in omitted:
-            for key, facts in involvement.get_year_facts(year).items():
+        for key, facts in involvement.get_year_facts(year).items():
+            if involvement.code not in omitted:
                 statements[key].facts.append(facts)
+            elif facts.sentences or facts.rows or facts.next_steps:
+                statements[key].is_extract = True
     current = set(Organisation.objects.members().filter(pk__in=members).values_list("pk", flat=True))
     for key, statement in statements.items():
         statement.has_left = key not in current

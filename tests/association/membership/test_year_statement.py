@@ -25,6 +25,7 @@ from association.membership.year_statement.statements import (
 )
 from association.organisations.models import Organisation
 from association.organisations.services.contacts import add_contact
+from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.modules import Module
@@ -241,7 +242,7 @@ def test_screens_of_staff_sort_export_issue_and_guard_the_stored_files(hospital,
     assert "Membres de groupes" in client.get(reverse("members_year"), {"export": "csv"}).getvalue().decode()
     former_url = reverse("membership:certificate", query={"organisation": hospital.pk})
     url = client.get(former_url).url
-    assert "Extrait" in parse_pdf(client.post(url).content).words
+    assert "Nous attestons" in parse_pdf(client.post(url).content).words
     extract = hospital.issued_documents.get()
     whole = add_version(kind=YEAR_STATEMENT, record=hospital, content=b"%PDF", key=Edition(last_year).key)
     responses = [client.get(url, {"document": key}) for key in (extract.pk, whole.pk, "x")]
@@ -258,3 +259,35 @@ def test_representative_downloads_only_that_of_their_member(hospital, client):
     assert "?releve" in client.get(urls[0]).text
     assert [client.post(f"{url}?releve").status_code for url in urls] == [200, 404]
     assert client.post(f"{urls[0]}attestation/").url == f"{urls[0]}#annee"
+
+
+def test_switching_a_module_off_neither_opens_nor_closes_a_stored_edition(
+    last_year, create_staff_user, disable_modules
+):
+    secretary = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    disable_modules(Module.OBSERVATORY, Module.TRAINING)
+    assert not Edition(last_year).is_readable(secretary)
+    named = Edition(last_year, permissions=frozenset(["registration.view_registration"]))
+    assert named.is_readable(administrator)
+
+
+def test_pdf_is_an_extract_only_if_a_fact_is_left_out(hospital, last_year):
+    def issue(*hidden):
+        statement = get_statement(hospital, last_year, frozenset(hidden))
+        subject = services.issue_statement(statement=statement).subject
+        return get_statement_data(statement)["is_extract"], subject
+
+    assert issue("board_activity", "submission") == (False, str(last_year))
+    assert issue("meeting") == (True, f"{last_year}, extrait")
+
+
+def test_erased_people_are_counted_without_a_name(hospital, last_year):
+    group = factories.create_working_group(name="Sein")
+    people = [factories.create_person(first_name="Anne", last_name=name) for name in ("Zola", "Roy", "Gal")]
+    for person in people:
+        factories.create_group_role(group, person, organisation=hospital)
+    for person in people[1:]:
+        erase_person(person=person)
+    assert get_rows(hospital, last_year, "Groupes de travail") == [["Sein", ["Anne Zola"]]]
+    assert "3 personnes ont fait partie" in get_text(hospital, last_year)
