@@ -35,13 +35,13 @@ class CorrespondenceSource(Source):
             (access.ORGANISATIONS, Correspondence.organisations.through),
         ):
             if record_access.is_open_to(self.user):
-                is_on_open_record |= Exists(links.objects.filter(correspondence=OuterRef("pk")))
+                is_on_open_record |= Q(Exists(links.objects.filter(correspondence=OuterRef("pk"))))
         matches = Correspondence.objects.visible_to(self.user).matching(text).filter(is_on_open_record)
         keys = matches.values_list("pk", flat=True)
         len(keys)  # Reading them now serves both the count and the results, with one pass over the texts.
         return keys
 
-    def get_results(self, matches: QuerySet | list[Result], text: str, limit: int) -> list[Result]:
+    def get_results(self, matches: QuerySet | list, text: str, limit: int) -> list[Result]:
         rows = Correspondence.objects.filter(pk__in=list(matches[:limit])).prefetch_related(
             Prefetch("people", Person.objects.all()[:1], to_attr="first_people"),
             Prefetch("organisations", Organisation.objects.all()[:1], to_attr="first_organisations"),

@@ -80,7 +80,7 @@ class Changes(Involvement[AuditEntry]):
 
     def format_subject(self, row: AuditEntry, reading: Reading) -> str:
         """Return what the entry is about, in brackets, unless it is the record itself."""
-        model = row.content_type.model_class()
+        model = row.content_type and row.content_type.model_class()
         if model and model is not type(reading.record):
             return f" ({model._meta.verbose_name})"
         return "" if row.object_id == str(reading.record.pk) else " (fiche fusionnée)"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Any
 
+from django.contrib.contenttypes.models import ContentType
 from django.core.exceptions import ValidationError
 from django.db.models import CharField, Field, TextField
 from django.utils.datastructures import MultiValueDict
@@ -55,7 +56,7 @@ class Reversal:
     @property
     def is_own_edit(self) -> bool:
         """Whether the entry edits this very record, rather than one that it absorbed or a membership."""
-        is_same_model = self.entry.content_type.model_class() is type(self.record)
+        is_same_model = self.entry.content_type == ContentType.objects.get_for_model(self.record)
         is_same_record = is_same_model and self.entry.object_id == str(self.record.pk)
         return is_same_record and self.entry.action in EDIT_ACTIONS
 

@@ -135,7 +135,7 @@ class Story:
             sentences = [involvement.describe(row, self.reading) for row in rows]
             actions = involvement.get_actions(self.reading)
             if sentences or actions:
-                holdings.append(Holding(involvement, sentences, actions, len(keys) - len(rows)))
+                holdings.append(Holding(involvement, sentences, actions, len(keys) - len(sentences)))
         return holdings
 
     def get_current_rows(self, involvement: Involvement) -> list[Model]:

@@ -54,8 +54,8 @@ class PersonReversal(Reversal):
             return super().fill(name, data)
         old, _ = self.values[EMAILS]
         wanted = parse_lines(old)
-        count = int(data["emails-TOTAL_FORMS"])
-        held = [data[f"emails-{index}-address"] for index in range(count)]
+        count = int(str(data["emails-TOTAL_FORMS"]))
+        held = [str(data[f"emails-{index}-address"]) for index in range(count)]
         missing = [address for address in wanted if address not in held]
         # A row whose address was replaced takes the old one back. Other rows are deleted or added.
         rows = []

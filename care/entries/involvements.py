@@ -118,7 +118,9 @@ class AssociatedSites(BaseEntries[AssociatedSite]):
 
     def describe(self, row: AssociatedSite, reading: Reading) -> Sentence:
         if row.organisation_id in reading.keys_with_sites:
-            text = format_html("{} à : {}", link_to_record(row, "Site associé"), link_to_record(row.partner))
+            text: str = format_html(
+                "{} à : {}", link_to_record(row, "Site associé"), link_to_record(row.partner)
+            )
             text = add_parties(text, reading, row.organisation)
         else:
             text = format_html("A pour site associé : {}", link_to_record(row, str(row.organisation)))

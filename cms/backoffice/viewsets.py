@@ -10,7 +10,6 @@ from django.forms import ModelForm
 from django.http import HttpRequest
 from django.urls import URLPattern, path
 from django.utils.text import capfirst
-from django.views import View
 from wagtail.admin.admin_url_finder import ModelAdminURLFinder
 from wagtail.admin.viewsets.base import ViewSet
 from wagtail.admin.viewsets.model import ModelViewSet
@@ -99,7 +98,7 @@ class RecordViewSet(ModelViewSet):
     #: The « Écrire » screen for one record. The detail page shows its button.
     record_write_view_class: type[TransitionView] | None = None
     #: Additional views: (URL route, view class, URL name).
-    extra_views: Sequence[tuple[str, type[View], str]] = ()
+    extra_views: Sequence[tuple[str, type, str]] = ()
     #: The label of the add button, such as "Ajouter une organisation". It cannot be generated, because French
     #: needs the right article.
     add_label = ViewSet.UNDEFINED

@@ -85,7 +85,7 @@ class Registrations(BaseRegistrations):
         return super().get_rows().annotate(happened_at=Case(took_place, default="asked_at"))
 
     def summarise(self, rows: Sequence[Registration], reading: Reading) -> list[str]:
-        items = []
+        items: list[str] = []
         for row in rows:
             words = "Inscription" if row.state == State.CONFIRMED else row.get_state_display()
             items.append(format_html("{} : {}", words, link_to_record(row, str(row.session))))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.db.models import F, OuterRef, Subquery
 from django.urls import reverse
@@ -63,8 +63,8 @@ class MemberOrganisationInspectView(NoteBoxMixin, OrganisationInspectView):
     tracking_fields = [("Confirmée le", get_last_confirmation_date), *TRACKING_FIELDS]
 
     @cached_property
-    def memberships(self) -> list[Membership]:
-        """The organisation's memberships, latest first."""
+    def memberships(self) -> list[Any]:
+        """The organisation's memberships, latest first, with their college and missing signatures."""
         rows = self.object.memberships.select_related("merged_into", "application", "resignation")
         rows = rows.with_college().order_by(F("ended_on").desc(nulls_first=True), "-pk")
         return list(annotate_missing_signatures(rows))

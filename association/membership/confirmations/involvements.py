@@ -87,7 +87,7 @@ class Confirmations(MembershipInvolvement[Confirmation]):
         return Sentence(self.name_confirmation(row, reading), details, status, actions)
 
     def summarise(self, rows: Sequence[Confirmation], reading: Reading) -> list[str]:
-        items = []
+        items: list[str] = []
         for row in rows:
             state = "changements de personnes à traiter" if row.answered_at else "sans réponse"
             items.append(format_html("{} : {}", self.name_confirmation(row, reading), state))

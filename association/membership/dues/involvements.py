@@ -33,7 +33,7 @@ class DueInvolvement(Involvement[Due]):
         text = format_html("{} : {}", link_to_record(row, f"Cotisation {row.year}"), euros(row.net_amount))
         if row.debtor != reading.record:
             return Sentence(text, [format_html("Reprise par « {} »", link_to_record(row.debtor))])
-        details = []
+        details: list[str] = []
         if row.membership.organisation != reading.record:
             details.append(format_html("Reprise de « {} »", link_to_record(row.membership.organisation)))
         if row.reduction_reason:

@@ -6,13 +6,15 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
 from datetime import date
+from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef
 
 from association.involvements.year import Cell, Chapter, Year, YearFacts
 from association.membership.models import Membership
 from association.membership.year_statement.editions import Edition, get_yearly_involvements
 from association.organisations.models import Organisation
+from association.organisations.querysets import OrganisationQuerySet
 from cms.core.dated import today
 from cms.core.french import french_date
 
@@ -23,7 +25,7 @@ def get_offered_years() -> list[int]:
     return [today().year - 1, today().year]
 
 
-def get_members(year: int) -> QuerySet[Organisation]:
+def get_members(year: int) -> OrganisationQuerySet:
     """Return the organisations that have a statement for a year.
 
     They had joined by its end, and either are members today or have left since it began. One that is
@@ -203,7 +205,7 @@ def _find_owners(
     An absorbed organisation counts for its successor from the year of the merger. Its earlier years remain
     its own, except for its sites, because the link between a site and its legal entity has no dates.
     """
-    mergers = defaultdict(list)
+    mergers: dict[int | None, list[Any]] = defaultdict(list)
     ended = Membership.objects.filter(merged_into__isnull=False, ended_on__lte=today())
     for membership in ended.select_related("organisation").order_by("ended_on", "pk"):
         mergers[membership.merged_into_id].append(membership)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from django import forms
@@ -315,7 +316,7 @@ class OrganisationViewSet(CustomColumnsMixin, RevertViewSet):
     inspect_view_class = OrganisationInspectView
     filterset_class = OrganisationFilterSet
     transitions = [TagView, ClosureView]
-    extra_views = [
+    extra_views: Sequence[tuple[str, type, str]] = [
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
     ]
     search_fields = ("search_text",)

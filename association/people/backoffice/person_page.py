@@ -1,5 +1,6 @@
 """The page of a person. Few actions are at its top: the others are beside what they concern."""
 
+from collections.abc import Callable
 from functools import cached_property
 from typing import Any
 
@@ -54,7 +55,7 @@ def describe_published_skills(person: Person) -> str:
     return f"{answer}. La personne en décide dans Mon espace › Ma fiche publique, case « mes spécialités »."
 
 
-def format_main_affiliation(person: Person) -> str:
+def format_main_affiliation(person: Any) -> str:
     """Return the function and organisation annotated on the person, on one line."""
     return ", ".join(part for part in (person.main_function, person.main_organisation) if part)
 
@@ -140,7 +141,7 @@ class PersonInspectView(StoryMixin, RecordInspectView):
         return []
 
     def get_field_sections(self) -> list[Any]:
-        identity = [
+        identity: list[str | tuple[str, str | Callable]] = [
             ("Nom", "formal_name"),
             ("Genre", "gender"),
             "rpps",

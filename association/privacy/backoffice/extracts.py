@@ -79,7 +79,7 @@ class ExtractPage(RequesterMixin, PermissionCheckedMixin, WagtailAdminTemplateMi
     page_title = TITLE
     template_name = "association/privacy/backoffice/extract.html"
 
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         parent = {"url": reverse("privacy_search"), "label": "Retrouver une personne"}
         if person := self.requester.person:
             parent = {"url": person.get_backoffice_url(), "label": str(person)}

@@ -61,7 +61,7 @@ class ReviewForm(forms.Form):
         """The references of the ticked rows, or None if staff have not seen the list yet."""
         if not self.data.get("is_reviewed"):
             return None
-        return set(forms.CheckboxSelectMultiple().value_from_datadict(self.data, {}, "rows") or ())
+        return set(forms.CheckboxSelectMultiple().value_from_datadict(self.data, self.files, "rows") or ())
 
     @property
     def texts(self) -> dict[tuple[str, str], str]:

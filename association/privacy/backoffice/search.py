@@ -94,7 +94,7 @@ class RequesterSearchView(PermissionCheckedMixin, WagtailAdminTemplateMixin, For
     page_title = "Retrouver une personne"
     template_name = "association/privacy/backoffice/search.html"
 
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
 
     def form_valid(self, form: RequesterSearchForm) -> HttpResponse:

@@ -91,7 +91,8 @@ def read_passages(policy: TablePolicy, rows: dict[object, dict], mentions: Menti
     texts = {pk: values for pk, *values in policy.table.filter(pk__in=rows).values_list("pk", *fields)}
     reduced = {}
     for pk, values in rows.items():
-        kept = {label: value for label, value in values.items() if isinstance(value, date)}
+        dates = {label: value for label, value in values.items() if isinstance(value, date)}
+        kept: dict[str, object] = dict(dates)
         title_label, title = next(iter(values.items()))
         if isinstance(title, str) and title and len(title) <= MAX_CONTEXT_LENGTH:
             kept = {title_label: title} | kept

@@ -33,7 +33,7 @@ class OrganisationProofView(PermissionCheckedMixin, WagtailAdminTemplateMixin, T
     def proof(self) -> PayerProof:
         return PayerProof.for_organisation_and_sites(self.organisation)
 
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         record = {"url": self.organisation.get_backoffice_url(), "label": str(self.organisation)}
         return [*self.breadcrumbs_items, record, {"url": "", "label": self.page_title}]
 
