@@ -9,7 +9,7 @@ from typing import Any
 from django.db.models import F, QuerySet
 
 from association.governance.models import Body, Mandate, Participant, Seat
-from association.involvements.year import Cell, Chapter, Year, YearFacts
+from association.involvements.year import ERASED_COVERAGE, Cell, Chapter, Year, YearFacts
 from cms.core.french import agree, format_count
 
 OFFICE_RANKS = {office: rank for rank, office in enumerate(Seat.Office.values)}
@@ -34,6 +34,8 @@ def _tell_seats(mandates: list[Mandate], year: Year) -> YearFacts:
         verb = agree(person_count, "a détenu", "ont détenu")
         bodies = format_count(len(by_body), "instance")
         facts.sentences.append(f"{format_count(person_count, 'personne')} {verb} un mandat, dans {bodies}.")
+    if any(mandate.person.is_erased for mandate in mandates):
+        facts.coverage.append(ERASED_COVERAGE)
     return facts
 
 
@@ -49,7 +51,7 @@ def _name_holders(body: Body, mandates: list[Mandate], year: Year) -> Cell:
     if not body.published:
         return format_count(len({mandate.person_id for mandate in mandates}), "personne")
     names = []
-    for mandate in _join_renewals(mandates):
+    for mandate in _join_renewals([row for row in mandates if not row.person.is_erased]):
         remarks = filter(None, [_get_role(mandate), year.describe_span(mandate.start_on, mandate.end_on)])
         remark = ", ".join(remarks)
         names.append(f"{mandate.person.formal_name} ({remark})" if remark else mandate.person.formal_name)

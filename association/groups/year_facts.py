@@ -10,7 +10,7 @@ from typing import Any
 from django.db.models import F, Q, QuerySet
 
 from association.groups.models import GroupRole, Invitee, WorkingGroup
-from association.involvements.year import Chapter, Year, YearFacts
+from association.involvements.year import ERASED_COVERAGE, Chapter, Year, YearFacts
 from association.people.models import Affiliation
 from cms.core.french import agree, format_count
 
@@ -64,7 +64,7 @@ def _tell_roles(roles: list[GroupRole], has_groups: bool) -> YearFacts:
     for group in sorted(names, key=lambda group: (-len(names[group]), group)):
         facts.rows[group] = {"Membres": list(filter(None, names[group].values()))}
     if any(role.person.is_erased for role in roles):
-        facts.coverage.append("Une personne dont la fiche est effacée est comptée sans être nommée.")
+        facts.coverage.append(ERASED_COVERAGE)
     if roles:
         people = f"{format_count(person_count, 'personne')} {agree(person_count, 'a', 'ont')}"
         facts.sentences.append(f"{people} fait partie de {format_count(len(names), 'groupe')}.")

@@ -17,6 +17,7 @@ from cms.core.french import french_date
 
 #: A text, or a list of names that a printed page may shorten.
 type Cell = str | list[str]
+ERASED_COVERAGE = "Une personne dont la fiche est effacée n’est pas nommée."
 
 
 class Chapter(TextChoices):

@@ -287,7 +287,11 @@ def test_erased_people_are_counted_without_a_name(hospital, last_year):
     people = [factories.create_person(first_name="Anne", last_name=name) for name in ("Zola", "Roy", "Gal")]
     for person in people:
         factories.create_group_role(group, person, organisation=hospital)
+    row_factories.create_mandate(people[1], organisation=hospital, start_on=date(2020, 1, 1))
     for person in people[1:]:
         erase_person(person=person)
     assert get_rows(hospital, last_year, "Groupes de travail") == [["Sein", ["Anne Zola"]]]
-    assert "3 personnes ont fait partie" in get_text(hospital, last_year)
+    text = get_text(hospital, last_year)
+    assert "3 personnes ont fait partie" in text
+    assert "1 personne a détenu" in text
+    assert "Personne effacée" not in text
