@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import lzma
-import re
 import zipfile
 import zlib
 from pathlib import PurePath
@@ -47,10 +46,6 @@ UTF_8_BOM = b"\xef\xbb\xbf"
 TEXT_CONTROL_BYTES = frozenset(b"\t\n\r\f\x1b")
 #: The signature of a compound file (MS-CFB), which is the container of Outlook's .msg and of Word's .doc.
 COMPOUND_FILE_SIGNATURE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
-#: A mail server may write several kilobytes of its own headers before « From ».
-EMAIL_HEADER_PATTERN = re.compile(
-    rb"^(from|received|return-path|mime-version):", re.IGNORECASE | re.MULTILINE
-)
 
 
 def content_matches_extension(upload: File) -> bool:
@@ -152,17 +147,6 @@ def is_zip_archive(upload: File | BinaryIO) -> bool:
         return zipfile.is_zipfile(upload)
     finally:
         upload.seek(0)
-
-
-def is_saved_email(upload: File | BinaryIO) -> bool:
-    """Return whether a file starts with the headers of an e-mail (RFC 5322), as an .eml file does."""
-    head = read_head(upload).removeprefix(UTF_8_BOM)
-    return is_text(head) and EMAIL_HEADER_PATTERN.search(head) is not None
-
-
-def is_outlook_message(upload: File | BinaryIO) -> bool:
-    """Return whether a file is a message that Outlook saved (MS-OXMSG)."""
-    return _has_stream(upload, "__properties_version1.0")
 
 
 def is_legacy_word_document(upload: File | BinaryIO) -> bool:
