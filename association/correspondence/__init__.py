@@ -14,6 +14,6 @@ editor is Squire, because Draftail needs the admin's scripts and inline styles, 
 
 A note and a letter received are `Correspondence` rows too, each on one record (notes.py). The text of an .eml
 or a .msg is read once, when it is filed, and the attachments inside it are not checked. An erasure deletes
-what concerns that person alone and the originals of the e-mails that they sent; it does not read other
-files. « Tout exporter » leaves the files out.
+what concerns that person alone and the originals of the e-mails whose text names them; it does not read
+other files. « Tout exporter » leaves the files out.
 """

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
-from email.utils import parseaddr
 from typing import TYPE_CHECKING
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from association.correspondence.models import Correspondence
-from cms.privacy.mentions import Mentions
+from association.correspondence.rules import split_sender
+from cms.privacy.mentions import REDACTED_PLACEHOLDER, Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, IdentityColumns, declare_table
 
@@ -18,20 +18,25 @@ if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
 TEXTS = ("subject", "body", "note", "sender", "received_text", "author_name", "reply_to", "copies")
+DELETED_ORIGINAL_NOTICE = (
+    "[L’original et ses pièces jointes sont supprimés : il citait une personne effacée.]"
+)
 TEST_LIFETIME = timedelta(days=7)
 
 
 def erase_correspondence(rows: QuerySet[Correspondence], subject: Subject) -> None:
     """Delete what concerns the person alone, with its files, and remove them from the rest.
 
-    An e-mail that they sent loses its original, in which nothing can be redacted.
+    An e-mail that they sent or that names them loses its original, in which nothing can be redacted.
     """
     rows = Correspondence.objects.filter(pk__in=list(rows.values_list("pk", flat=True)))
     mentions = Mentions(subject)
-    for email in mentions.rows(rows, "sender"):
-        email.files.delete()
+    emails = rows.exclude(received_text="")
+    for email in mentions.rows(emails, "sender", "subject", "received_text"):
+        _delete_original(email, mentions)
     mentions.redact_rows(rows, *TEXTS)
     for row in rows.all():
+        mentions.redact_rows(row.files, "name")
         row.save(update_fields=["search_text"])
     if subject.user_id:
         rows.filter(author=subject.user_id).update(author=None, author_name="", reply_to="")
@@ -40,6 +45,15 @@ def erase_correspondence(rows: QuerySet[Correspondence], subject: Subject) -> No
             row.people.remove(subject.person_id)
             if not row.people.exists() and row.organisations.count() <= 1:
                 row.delete()
+
+
+def _delete_original(email: Correspondence, mentions: Mentions) -> None:
+    if mentions.occurs_in(email.sender):
+        email.sender = REDACTED_PLACEHOLDER  # Its address may be one that their record does not have.
+    deleted_count, _ = email.files.delete()
+    if deleted_count:
+        email.received_text += f"\n\n{DELETED_ORIGINAL_NOTICE}"
+    email.save(update_fields=["sender", "received_text"])
 
 
 def find_expired(cutoff: datetime) -> QuerySet[Correspondence]:
@@ -66,7 +80,7 @@ declare_table(
         "Texte": lambda row: row.plain_text,
     },
     reviewed_columns=("Objet", "Expéditeur", "Texte"),
-    identities=(IdentityColumns("sender", parse=parseaddr),),
+    identities=(IdentityColumns("sender", parse=split_sender),),
     erase=erase_correspondence,
 )
 declare_retention(

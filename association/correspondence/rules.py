@@ -54,6 +54,12 @@ def split_addresses(text: str) -> list[str]:
     return list(dict.fromkeys(re.findall(r"[^\s,;]+", bare.lower())))
 
 
+def split_sender(sender: str) -> tuple[str, str]:
+    """Return the name and the address of a filed e-mail's sender. `parseaddr()` refuses "Martin, Anne"."""
+    name, _, address = sender.removesuffix(">").rpartition("<")
+    return (name.strip(), address) if "@" in address else (sender, "")
+
+
 def choose_linked_files(sizes: Sequence[int]) -> set[int]:
     """Return the positions of the files to send as links: the heaviest, until the others fit in an e-mail."""
     linked = set()

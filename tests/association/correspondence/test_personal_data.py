@@ -3,11 +3,12 @@
 import pytest
 
 from association.correspondence.models import Correspondence
+from association.correspondence.personal_data import DELETED_ORIGINAL_NOTICE
 from association.correspondence.services import store_files
 from cms.mail.models import Attachment
 from cms.mail.services import AttachmentFile
 from cms.privacy.subjects import Subject
-from tests.association.privacy.services.erasure_helpers import MENTION, REDACTED, erase_rows
+from tests.association.privacy.services.erasure_helpers import MENTION, NAME, POLICIES, REDACTED, erase_rows
 from tests.association.privacy.services.factories import assert_deleted, assert_stored, assert_unchanged
 from tests.factories import OrganisationFactory, UserFactory, create_person
 
@@ -53,16 +54,33 @@ def test_writer_loses_only_the_messages_that_they_signed():
     assert_stored(mentioning, author=paul.pk)
 
 
-def test_name_leaves_notes_and_the_search_and_the_email_that_they_sent_loses_its_original():
+def test_name_leaves_notes_the_search_and_the_originals_of_emails():
     note = store(kind="note", note=MENTION)
-    sent_by_them = store(kind="received", sender=MENTION, received_text=MENTION)
+    sent_by_them = store(kind="received", sender=f"{NAME} <zc75@perso.invalid>", received_text="Oui")
     naming_them = store(kind="received", sender="Paul Merle", received_text=MENTION)
-    for email in (sent_by_them, naming_them):
-        store_files(correspondence=email, files=[AttachmentFile("a.eml", "message/rfc822", b"a")])
+    annotated = store(kind="received", sender="Paul Merle", received_text="Oui", note=MENTION)
+    scan = store(kind="received", subject=MENTION)
+    for letter in (sent_by_them, naming_them, annotated, scan):
+        store_files(correspondence=letter, files=[AttachmentFile(MENTION, "application/octet-stream", b"a")])
 
     erase_rows(LABEL, Subject(names=NAMES))
 
     assert_stored(note, note=REDACTED)
-    assert_stored(sent_by_them, sender=REDACTED, received_text=REDACTED)
+    assert_stored(sent_by_them, sender="[effacé]")
+    assert_stored(naming_them, sender="Paul Merle", received_text=f"{REDACTED}\n\n{DELETED_ORIGINAL_NOTICE}")
     assert not Correspondence.objects.matching("canari")
-    assert (sent_by_them.files.count(), naming_them.files.count()) == (0, 1)
+    assert (sent_by_them.files.count(), naming_them.files.count()) == (0, 0)
+    assert annotated.files.get().name == scan.files.get().name == REDACTED
+
+
+@pytest.mark.parametrize(
+    ("sender", "expected"),
+    [
+        ("CANARI, Zoé <zoe@chu.invalid>", ("CANARI, Zoé", "zoe@chu.invalid")),
+        ("zoe@chu.invalid", ("", "zoe@chu.invalid")),
+        ("Zoé Canari", ("Zoé Canari", "")),
+    ],
+)
+def test_sender_without_a_record_is_recognised(sender, expected):
+    (columns,) = POLICIES[LABEL].get_identity_columns()
+    assert columns.parse(sender) == expected
