@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, cast
 
-from django.db.models import CharField, F, OuterRef, QuerySet, Subquery, Value
+from django.db.models import CharField, F, OuterRef, Q, QuerySet, Subquery, Value
 from django.db.models.functions import Cast, Concat
 from django.urls import reverse
 from django.utils.html import format_html
@@ -14,7 +14,8 @@ from association.correspondence.access import OPENING_PERMISSIONS
 from association.correspondence.models import Correspondence, CorrespondenceQuerySet
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from cms.backoffice.display import Tone, link, link_to_record, status_tag
-from cms.core.french import elide
+from cms.core.dated import today
+from cms.core.french import elide, french_date
 from cms.mail.models import Attachment
 
 if TYPE_CHECKING:
@@ -58,7 +59,7 @@ class CorrespondenceInvolvement(Involvement[Correspondence]):
 @register
 class Notes(CorrespondenceInvolvement):
     code = "note"
-    logged_as = ("correspondence.add_note", "correspondence.file_letter", "organisations.add_note")
+    logged_as = ("correspondence.add_note", "correspondence.file_letter")
     label = "Notes"
     topic = Topic.NOTES
     position = 10
@@ -67,6 +68,10 @@ class Notes(CorrespondenceInvolvement):
 
     def get_rows(self) -> QuerySet[Correspondence]:
         return Correspondence.objects.filter(kind=Correspondence.Kind.NOTE)
+
+    def get_current_filter(self) -> Q:
+        """Hold the notes that were written for a coming day, until the thread shows them."""
+        return Q(dated_on__gt=today())
 
     def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[Correspondence]:
         notes = self.get_rows().filter(organisations=organisation)
@@ -82,7 +87,8 @@ class Notes(CorrespondenceInvolvement):
         for site in (owner for owner in owners if owner != reading.record):
             text = format_html("{} ({})", text, link_to_record(site))
         status = status_tag("Confidentielle", Tone.WARNING) if row.is_confidential else ""
-        return Sentence(text, [row.note], status, get_note_actions(row, reading.user))
+        coming_day = [f"Pour le {french_date(row.dated_on)}"] if row.dated_on > today() else []
+        return Sentence(text, [*coming_day, row.note], status, get_note_actions(row, reading.user))
 
 
 @register

@@ -66,7 +66,8 @@ def add_note(
     check_accepts_notes(record)
     email = letter.email if letter else None
     dated_on = dated_on or _get_default_date(email)
-    _check_note(text, dated_on, has_letter=letter is not None)
+    _check_text(text, has_letter=letter is not None)
+    _check_date(dated_on)
     digest = sha256(repr([get_reference(record), user.pk, dated_on, text, is_confidential]).encode())
     values = {
         "kind": Correspondence.Kind.NOTE,
@@ -104,7 +105,9 @@ def correct_note(
     record = locked.get_record() if locked else None
     if locked is None or record is None:
         raise BusinessRuleError("Cette note a été supprimée entre-temps.")
-    _check_note(text, dated_on, has_letter=locked.kind == Correspondence.Kind.RECEIVED)
+    _check_text(text, has_letter=locked.kind == Correspondence.Kind.RECEIVED)
+    if dated_on != locked.dated_on:
+        _check_date(dated_on)
     subject = subject or locked.subject
     before = (locked.note, locked.dated_on, locked.is_confidential, locked.subject)
     if before == (text, dated_on, is_confidential, subject):
@@ -144,11 +147,14 @@ def _lock(note: Correspondence, user: User) -> Correspondence | None:
     return locked
 
 
-def _check_note(text: str, dated_on: date, *, has_letter: bool) -> None:
-    if not (text or has_letter):
-        raise BusinessRuleError("La note est vide.")
+def _check_date(dated_on: date) -> None:
     if dated_on > today():
         raise BusinessRuleError("La date ne peut pas être dans le futur.")
+
+
+def _check_text(text: str, *, has_letter: bool) -> None:
+    if not (text or has_letter):
+        raise BusinessRuleError("La note est vide.")
     if contains_nir(text):
         raise BusinessRuleError("Cette note semble contenir un numéro de sécurité sociale : retirez-le.")
 

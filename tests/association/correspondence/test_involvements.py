@@ -1,12 +1,15 @@
 """The notes, messages and e-mails of a record, in its thread and in the search."""
 
+from datetime import date
+
 import pytest
 from django.contrib.contenttypes.models import ContentType
 
 from association.correspondence.mail_audiences import PEOPLE
-from association.correspondence.notes import Letter, add_note
+from association.correspondence.notes import Letter, add_note, correct_note
 from association.correspondence.received_emails import ReceivedEmail
 from association.correspondence.search_source import CorrespondenceSource
+from association.involvements.registry import Topic
 from association.involvements.story import Story
 from cms.backoffice.roles import Role
 from cms.mail.models import Message, State
@@ -54,6 +57,28 @@ def test_notes_come_newest_first_with_the_actions_that_the_reader_may_take(admin
     assert str(site) in notes[0].text
     actions = [(note.details, len(note.actions)) for note in read(hospital, colleague, "note")]
     assert actions == [(["Appel"], 0), (["Visite"], 2)]
+
+
+def test_log_does_not_tell_of_a_confidential_note(administrator, create_staff_user):
+    hospital = OrganisationFactory()
+    add_note(record=hospital, text="Litige", is_confidential=True, user=administrator)
+
+    assert Story(hospital, administrator).count_by_topic() == {Topic.NOTES: 1, Topic.CHANGES: 1}
+    assert Story(hospital, create_staff_user(Role.DIRECTORY_MANAGER)).count_by_topic() == {}
+
+
+def test_former_note_for_a_coming_day_is_held_and_can_be_corrected(administrator):
+    hospital = OrganisationFactory()
+    add_note(record=hospital, text="Visite", user=administrator)
+    note = add_note(record=hospital, text="Rappel", user=administrator)
+    day = date(2099, 1, 2)
+    hospital.correspondence.filter(pk=note.pk).update(dated_on=day)
+
+    correct_note(note=note, text="Rappeler", dated_on=day, is_confidential=False, user=administrator)
+
+    holdings = Story(hospital, administrator).get_holdings()
+    (held,) = next(holding.sentences for holding in holdings if holding.involvement.code == "note")
+    assert held.details == ["Pour le 2 janvier 2099", "Rappeler"]
 
 
 def test_received_email_shows_its_sender_subject_text_and_original(administrator, colleague):

@@ -6,6 +6,8 @@ from importlib import import_module
 import pytest
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
+from django.db.migrations.recorder import MigrationRecorder
+from django.utils import timezone
 
 from association.correspondence.models import Correspondence
 from association.merging.models import Merge
@@ -13,13 +15,13 @@ from association.merging.services import merging
 from association.merging.services.columns import value_hash
 from association.merging.services.undoing import preview_undo, undo
 from cms.backoffice.roles import Role
-from cms.core.dated import today
 from cms.core.models import AuditEntry
 from tests.association.privacy.services.factories import create_row
 from tests.factories import OrganisationFactory, create_person
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = [pytest.mark.django_db, pytest.mark.slow, pytest.mark.both_databases]
 migration = import_module("association.correspondence.migrations.0004_move_notes")
+restoration = import_module("association.correspondence.migrations.0005_restore_coming_notes")
 
 
 @pytest.fixture
@@ -62,10 +64,12 @@ def test_notes_keep_their_readers_their_merge_and_their_mentions(old_apps, creat
 
     migration.index_messages(old_apps, None)
     migration.move_notes(old_apps, None)
+    MigrationRecorder.Migration.objects.update(applied=timezone.now())
+    restoration.restore_notes(old_apps, None)
 
     reminder, note = Correspondence.objects.visible_to(administrator)
     assert (note.note, note.dated_on, note.author) == ("Été", date(2019, 5, 3), author)
-    assert (reminder.note, reminder.dated_on) == ("Pour le 02/01/2099 : Rappel", today())
+    assert (reminder.note, reminder.dated_on) == ("Rappel", date(2099, 1, 2))
     assert not Correspondence.objects.visible_to(author)
     assert Correspondence.objects.matching("ete").get() == note
     assert Correspondence.objects.matching("oui").get(pk=letter.pk).plain_text == "1 < 2\nOui\n\nLà"
