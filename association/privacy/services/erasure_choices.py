@@ -126,4 +126,7 @@ class ErasureChoices:
             return passage
         length = review.MAX_CONTEXT_LENGTH
         short = {label: value for label, value in values.items() if value and len(str(value)) <= length}
+        has_long_text = any(len(str(value)) > length for value in values.values())
+        if has_long_text and review.PASSAGE_LABEL in passage:
+            short[review.PASSAGE_LABEL] = passage[review.PASSAGE_LABEL]
         return review.hide_links(short)
