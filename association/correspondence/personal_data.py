@@ -27,13 +27,15 @@ TEST_LIFETIME = timedelta(days=7)
 def erase_correspondence(rows: QuerySet[Correspondence], subject: Subject) -> None:
     """Delete what concerns the person alone, with its files, and remove them from the rest.
 
-    An e-mail that they sent or that names them loses its original, in which nothing can be redacted.
+    An e-mail that they sent or that names them loses its original, in which nothing can be redacted. A purge
+    leaves it to its own retention period, because it may be recent and hold a document that is needed.
     """
     rows = Correspondence.objects.filter(pk__in=list(rows.values_list("pk", flat=True)))
     mentions = Mentions(subject)
-    emails = rows.exclude(received_text="")
-    for email in mentions.rows(emails, "sender", "subject", "received_text"):
-        _delete_original(email, mentions)
+    if not subject.is_purge:
+        emails = rows.exclude(received_text="")
+        for email in mentions.rows(emails, "sender", "subject", "received_text"):
+            _delete_original(email, mentions)
     mentions.redact_rows(rows, *TEXTS)
     for row in rows.all():
         mentions.redact_rows(row.files, "name")

@@ -23,6 +23,7 @@ class Subject:
         spared_rows: The same for rows that an identifier finds, but that are somebody else's.
         is_limited_to_rows: The identifiers may be somebody else's too, so an erasure changes only the rows
             that it has selected.
+        is_purge: Nobody asked for the erasure under way. `erase_subject()` sets it.
     """
 
     person_id: int | None = None
@@ -37,3 +38,4 @@ class Subject:
     added_rows: frozenset[tuple[str, object]] = frozenset()
     spared_rows: frozenset[tuple[str, object]] = frozenset()
     is_limited_to_rows: bool = False
+    is_purge: bool = False

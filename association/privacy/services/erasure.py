@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -104,7 +104,7 @@ def erase_person(
 def erase_subject(subject: Subject, *, is_purge: bool = False) -> dict[str, list]:
     """Apply every table's erasure policy to a subject, and return counts as `erase_person` does."""
     with LogContext(user=get_active_log_context().user) as context:
-        outcome = _erase_rows(subject, is_purge)
+        outcome = _erase_rows(replace(subject, is_purge=is_purge))
     # The audit entries that the erasure itself created, such as a cancelled registration, also name the
     # person.
     AuditEntry.objects.filter(uuid=context.uuid).erase_values()
@@ -113,9 +113,9 @@ def erase_subject(subject: Subject, *, is_purge: bool = False) -> dict[str, list
     return outcome
 
 
-def _erase_rows(subject: Subject, is_purge: bool) -> dict[str, list]:
+def _erase_rows(subject: Subject) -> dict[str, list]:
     policies = sorted(get_table_policies(), key=lambda policy: (not policy.erase_first, policy.erase_last))
-    if is_purge:
+    if subject.is_purge:
         policies = [policy for policy in policies if not policy.outlives_purge]
     # All rows are selected before any is erased, because some can only be found through others.
     keys_by_policy = [

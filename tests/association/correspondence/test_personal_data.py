@@ -5,6 +5,9 @@ import pytest
 from association.correspondence.models import Correspondence
 from association.correspondence.personal_data import DELETED_ORIGINAL_NOTICE
 from association.correspondence.services import store_files
+from association.privacy.services.erasure import erase_subject
+from association.privacy.services.erasure_choices import ErasureChoices
+from association.privacy.services.requesters import Requester
 from cms.mail.models import Attachment
 from cms.mail.services import AttachmentFile
 from cms.privacy.subjects import Subject
@@ -84,3 +87,23 @@ def test_name_leaves_notes_the_search_and_the_originals_of_emails():
 def test_sender_without_a_record_is_recognised(sender, expected):
     (columns,) = POLICIES[LABEL].get_identity_columns()
     assert columns.parse(sender) == expected
+
+
+def test_purge_that_nobody_asked_for_keeps_the_original_of_an_email():
+    email = store(kind="received", sender=NAME, received_text=MENTION)
+    store_files(correspondence=email, files=[AttachmentFile("a.eml", "message/rfc822", b"a")])
+
+    erase_subject(Subject(names=NAMES), is_purge=True)
+
+    assert_stored(email, received_text=REDACTED)
+    assert email.files.exists()
+
+
+def test_staff_read_the_passage_of_a_long_note_before_they_erase_it():
+    zoe = create_person(first_name="Zoé", last_name="Canari")
+    store(kind="note", note=f"{'Début. ' * 50}{MENTION}.")
+
+    candidates = ErasureChoices(Requester(zoe)).candidates
+
+    (values,) = [candidate.values for candidate in candidates if candidate.policy.model == LABEL]
+    assert values["Passage"] == f"{MENTION}."
