@@ -8,21 +8,27 @@ from django.db.models import BigIntegerField, Case, F, OuterRef, Q, QuerySet, Su
 from django.db.models.functions import Coalesce, Least
 from django.urls import reverse
 from django.utils.html import format_html
-from django.utils.text import Truncator, capfirst
+from django.utils.text import capfirst
 
 from association.groups import year_facts
 from association.groups.models import Action as ActionItem
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
 from association.groups.permissions import MEETING_DETAILS_PERMISSIONS
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
-from association.involvements.sentences import describe_period, offer_transitions
+from association.involvements.sentences import (
+    add_parties,
+    describe_period,
+    join_parts,
+    offer_transitions,
+    shorten,
+    tag_if_upcoming,
+)
 from association.involvements.year import Year, YearFacts
 from association.people.models import Affiliation
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import ends_after_q, today
 
 Role = GroupRole.Role
-MAX_SUMMARY_LENGTH = 50
 
 
 def _get_represented_organisation(is_post_held: Q) -> Coalesce:
@@ -105,7 +111,7 @@ class GroupRoles(Involvement[GroupRole]):
         return Sentence(
             _describe_role(row, reading),
             details=[describe_period(row.start_on, row.last_day)],
-            status=status_tag("À venir", Tone.INFO) if row.start_on > today() else "",
+            status=tag_if_upcoming(row.start_on),
             actions=offer_transitions("grouprole", row, [EndRoleView], reading),
         )
 
@@ -134,12 +140,10 @@ def _describe_role(row: Any, reading: Reading) -> str:
     group = link_to_record(row.group)
     if reading.is_person:
         text = format_html("{} du groupe « {} »", link_to_record(row, role), group)
-        place = link_to_record(row.organisation) if row.organisation else ""
-    else:
-        person = link_to_record(row.person)
-        text = format_html("{}, {} du groupe « {} »", person, link_to_record(row, role.lower()), group)
-        place = row.site_name
-    return format_html("{} ({})", text, place) if place else text
+        return add_parties(text, reading, row.organisation)
+    person = link_to_record(row.person)
+    text = format_html("{}, {} du groupe « {} »", person, link_to_record(row, role.lower()), group)
+    return join_parts(text, row.site_name, separator=" – ")
 
 
 def _has_lead(roles: Sequence[GroupRole]) -> bool:
@@ -184,10 +188,7 @@ class GroupMeetingsAttended(Involvement[Invitee]):
 
     def describe(self, row: Invitee, reading: Reading) -> Sentence:
         text = link_to_record(row.meeting, f"Réunion du groupe « {row.meeting.group} »")
-        if not reading.is_person:
-            text = format_html("{} : {}", text, link_to_record(row.person))
-        if row.organisation and row.organisation != reading.record:
-            text = format_html("{} ({})", text, link_to_record(row.organisation))
+        text = add_parties(text, reading, row.person, row.organisation)
         status = status_tag(row.get_presence_display(), Tone.SUCCESS)
         return Sentence(text, details=[row.meeting.title], status=status)
 
@@ -222,6 +223,5 @@ class ActionsOwed(Involvement[ActionItem]):
         items = []
         for row in rows:
             prefix = "En retard" if row.is_overdue else "À faire"
-            text = Truncator(row.text).chars(MAX_SUMMARY_LENGTH)
-            items.append(link_to_record(row.group, f"{prefix} : {text}"))
+            items.append(link_to_record(row.group, f"{prefix} : {shorten(row.text)}"))
         return items

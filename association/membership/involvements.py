@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
-from association.involvements.sentences import offer_transitions
+from association.involvements.sentences import describe_period, offer_transitions, tag_if_upcoming
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
 from association.membership.backoffice.requirements import (
@@ -20,9 +20,9 @@ from association.membership.backoffice.requirements import (
 from association.membership.leaving.models import Resignation
 from association.membership.models import CollegePeriod, Membership, MembershipEvent
 from association.membership.rules.lifecycle import DEPARTURE_EVENTS, EventKind, Status
-from cms.backoffice.display import Tone, link_to_record, status_tag, tone_by
+from cms.backoffice.display import link_to_record, status_tag, tone_by
 from cms.core.dated import today
-from cms.core.french import format_list, format_since, french_date
+from cms.core.french import format_list, french_date
 
 VIEW_PERMISSION = "membership.view_membership"
 CHANGE_PERMISSION = "membership.change_membership"
@@ -57,11 +57,9 @@ class Memberships(MembershipInvolvement[Membership]):
         from association.membership.backoffice.membership_actions import RECORD_KEEPING_VIEWS
         from association.membership.backoffice.memberships import STATUS_TONES
 
-        text = f"Membre {format_since(row.active_from)}" if row.active_from else "Demande d’adhésion"
-        if row.active_from and row.active_from > today():
-            text = f"Membre à partir du {french_date(row.active_from)}"
-        if row.ended_on:
-            text += f", jusqu’au {french_date(row.last_day)}"
+        text = "Demande d’adhésion"
+        if row.active_from:
+            text = f"Membre {describe_period(row.active_from, row.last_day).lower()}"
         details = []
         if row.college_name:
             details.append(f"Collège : {row.college_name}")
@@ -131,9 +129,7 @@ class MembershipEvents(MembershipInvolvement[MembershipEvent]):
                 actions.append(Action("Télécharger la lettre", url))
         author = f" par {row.recorded_by}" if row.recorded_by else ""
         details.append(f"Saisi le {timezone.localdate(row.recorded_at):%d/%m/%Y}{author}")
-        status = ""
-        if row.on > today():
-            status = status_tag("À venir", Tone.INFO)
+        if status := tag_if_upcoming(row.on):
             label = "Dernier jour d’adhésion" if row.kind in DEPARTURE_EVENTS else "Date d’effet"
             details.insert(0, f"{label} : {french_date(row.displayed_on)}")
         return Sentence(self.name_event(row, reading), list(filter(None, details)), status, actions)
@@ -183,7 +179,6 @@ class Colleges(MembershipInvolvement[CollegePeriod]):
         else:
             text = format_html("Collège : {}", college)
         details = [row.decision] if row.decision else []
-        if row.start_on <= today():
-            return Sentence(text, details)
-        details.insert(0, f"À partir du {french_date(row.start_on)}")
-        return Sentence(text, details, status_tag("À venir", Tone.INFO))
+        if status := tag_if_upcoming(row.start_on):
+            details.insert(0, describe_period(row.start_on, None))
+        return Sentence(text, details, status)

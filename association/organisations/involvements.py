@@ -4,10 +4,11 @@ from collections.abc import Sequence
 
 from django.db.models import F, Q, QuerySet
 from django.urls import reverse
-from django.utils.html import format_html, format_html_join
+from django.utils.html import format_html
 
 from association.involvements.changes import Changes
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
+from association.involvements.sentences import add_parties, describe_period, join_parts
 from association.organisations.models import (
     CancerActivity,
     Organisation,
@@ -18,32 +19,9 @@ from association.organisations.models import (
 from association.organisations.reversals import OrganisationReversal
 from cms.backoffice.display import Tone, link_to_record, mailto, phone_link, status_tag
 from cms.backoffice.link_permissions import READ_PERMISSIONS
-from cms.core.dated import Dated, has_ended, today
-from cms.core.french import format_since, french_date
 
 #: Whoever opens the record of an organisation has one of these.
 ORGANISATION_READERS = tuple(f"organisations.{verb}_organisation" for verb in READ_PERMISSIONS)
-
-
-def join_parts(*parts: object, separator: str = " · ") -> str:
-    """Join as HTML the texts that are not empty."""
-    return format_html_join(separator, "{}", ([part] for part in parts if part))
-
-
-def format_period(row: Dated | Partnership) -> str:
-    """Return the dates of a row, so that one that has not started or has ended never reads as held."""
-    if row.start_on > today():
-        start = f"À partir du {french_date(row.start_on)}"
-    else:
-        start = format_since(row.start_on).capitalize()
-    if has_ended(row):
-        return f"{start}, dernier jour le {french_date(row.last_day)}"
-    return f"{start}, jusqu’au {french_date(row.last_day)}" if row.end_on else start
-
-
-def link_to_site(organisation: Organisation, reading: Reading) -> str:
-    """Return a link to the organisation of a row if it is a site of the record, or else ""."""
-    return "" if organisation.pk == reading.record.pk else link_to_record(organisation)
 
 
 def format_activity(activity: CancerActivity) -> str:
@@ -165,13 +143,15 @@ class Licences(Involvement[TreatmentLicence]):
         number = f"n° {row.number}" if row.number else ""
         source = f"source : {row.source}" if row.source else ""
         text = format_html("Autorisation : {}", self.format_subject(row, reading))
-        return Sentence(text, details=[join_parts(format_period(row), number, source)])
+        return Sentence(
+            text, details=[join_parts(describe_period(row.start_on, row.last_day), number, source)]
+        )
 
     def describe_end(self, row: TreatmentLicence, reading: Reading) -> Sentence:
         return Sentence(format_html("Fin d’autorisation : {}", self.format_subject(row, reading)))
 
     def format_subject(self, row: TreatmentLicence, reading: Reading) -> str:
-        return join_parts(format_activity(row.activity), link_to_site(row.organisation, reading))
+        return add_parties(format_activity(row.activity), reading, row.organisation)
 
 
 @register
@@ -189,14 +169,15 @@ class Partnerships(Involvement[Partnership]):
 
     def describe(self, row: Partnership, reading: Reading) -> Sentence:
         text = format_html("Partenariat : {}", self.format_subject(row, reading))
-        return Sentence(text, details=list(filter(None, [row.subject, format_period(row)])))
+        return Sentence(
+            text, details=list(filter(None, [row.subject, describe_period(row.start_on, row.last_day)]))
+        )
 
     def describe_end(self, row: Partnership, reading: Reading) -> Sentence:
         return Sentence(format_html("Fin de partenariat : {}", self.format_subject(row, reading)))
 
     def format_subject(self, row: Partnership, reading: Reading) -> str:
-        kind = link_to_record(row, row.get_kind_display())
-        return join_parts(kind, link_to_site(row.organisation, reading))
+        return add_parties(link_to_record(row, row.get_kind_display()), reading, row.organisation)
 
 
 @register

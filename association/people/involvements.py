@@ -9,7 +9,7 @@ from django.utils.html import format_html
 
 from association.involvements.changes import Changes
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
-from association.organisations.involvements import format_period, join_parts, link_to_site
+from association.involvements.sentences import add_parties, describe_period, join_parts
 from association.people.models import (
     Affiliation,
     Consent,
@@ -95,12 +95,14 @@ class Posts(Involvement[Affiliation]):
         text = format_html("Poste : {}", self.format_subject(row, reading))
         if not reading.is_person:
             ways = join_parts(phone_link(row.person.phone), mailto(row.person.preferred_email))
-            return Sentence(text, details=list(filter(None, [ways, format_period(row)])))
+            return Sentence(
+                text, details=list(filter(None, [ways, describe_period(row.start_on, row.last_day)]))
+            )
         confirmation = f"confirmé le {french_date(row.confirmed_on)}" if row.confirmed_on else ""
         is_main = row.main and row.is_active()
         return Sentence(
             text,
-            details=[join_parts(format_period(row), confirmation)],
+            details=[join_parts(describe_period(row.start_on, row.last_day), confirmation)],
             status=status_tag("Principal", Tone.INFO) if is_main else "",
             actions=self.get_row_actions(row, reading),
         )
@@ -112,7 +114,7 @@ class Posts(Involvement[Affiliation]):
         if reading.is_person:
             return join_parts(row.function, row.service, link_to_record(row.organisation), separator=", ")
         post = join_parts(link_to_record(row.person), row.function, row.service, separator=", ")
-        return join_parts(post, link_to_site(row.organisation, reading))
+        return add_parties(post, reading, row.organisation)
 
     def get_row_actions(self, row: Affiliation, reading: Reading) -> list[Action]:
         if row.end_on or not can_act(reading):

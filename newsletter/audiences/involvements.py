@@ -9,8 +9,9 @@ from django.utils.html import format_html
 
 from association.custom_fields.models import TAGS_LABEL
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
+from association.involvements.sentences import describe_period
 from cms.backoffice.link_permissions import link_if_allowed
-from cms.core.french import format_since, french_date
+from cms.core.french import french_date
 from newsletter.audiences.models import ONLY_ACCEPTS, Contact, SubscriptionPreference
 
 
@@ -54,7 +55,7 @@ class Subscriptions(BasePreferences):
         return Q(is_active=True)
 
     def describe(self, row: SubscriptionPreference, reading: Reading) -> Sentence:
-        return Sentence(describe_choice(row), [format_since(timezone.localdate(row.at)).capitalize()])
+        return Sentence(describe_choice(row), [describe_period(timezone.localdate(row.at), None)])
 
     def get_actions(self, reading: Reading) -> list[Action]:
         if not reading.user.has_perm("audiences.add_subscriptionpreference"):

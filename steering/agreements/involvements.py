@@ -6,7 +6,7 @@ from django.db.models import Q
 from django.utils.html import format_html
 
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
-from association.involvements.sentences import describe_period
+from association.involvements.sentences import add_parties, describe_period
 from cms.backoffice.display import link_to_record, status_tag
 from cms.core.dated import today
 from steering.agreements.models import Agreement
@@ -36,8 +36,7 @@ class Agreements(Involvement[Agreement]):
         is_contact = reading.is_person and not is_appointment
         prefix = "Contact d’une convention" if is_contact else row.get_kind_display()
         text = format_html("{} : {}", prefix, link_to_record(row))
-        if row.organisation and row.organisation != reading.record:
-            text = format_html("{} ({})", text, link_to_record(row.organisation))
+        text = add_parties(text, reading, row.organisation)
         details = [describe_period(row.start_on, row.ends_on)]
         if row.person and not reading.is_person:
             capacity = "Personne nommée" if is_appointment else "Contact"

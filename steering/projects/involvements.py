@@ -6,16 +6,15 @@ from typing import Any
 from django.db.models import Case, OuterRef, Q, QuerySet, Subquery, When
 from django.db.models.functions import Coalesce
 from django.utils.html import format_html
-from django.utils.text import Truncator
 
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
+from association.involvements.sentences import add_parties, shorten
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import today
 from cms.core.french import french_date
 from steering.projects.models import Partner, Phase, Project, Step
 
 VIEW_PERMISSIONS = ("steering.view_project",)
-MAX_SUMMARY_LENGTH = 50
 
 
 def _get_start(project: str) -> Subquery:
@@ -86,8 +85,7 @@ class Partnerships(ProjectInvolvement):
 
     def describe(self, row: Any, reading: Reading) -> Sentence:
         text = format_html("{} : partenaire", _name_project(row.project))
-        if row.organisation != reading.record:
-            text = format_html("{} ({})", text, link_to_record(row.organisation))
+        text = add_parties(text, reading, row.organisation)
         details = [row.contribution] if row.contribution else []
         return Sentence(text, details=details, status=_format_phase(row.phase))
 
@@ -125,6 +123,5 @@ class Steps(Involvement[Step]):
     def summarise(self, rows: Sequence[Step], reading: Reading) -> list[str]:
         items = []
         for row in sorted(rows, key=lambda row: not row.is_overdue):
-            title = Truncator(row.title).chars(MAX_SUMMARY_LENGTH)
-            items.append(link_to_record(row.project, f"{row.status_display} : {title}"))
+            items.append(link_to_record(row.project, f"{row.status_display} : {shorten(row.title)}"))
         return items

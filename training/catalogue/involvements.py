@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 from django.utils.html import format_html
+from django.utils.text import capfirst
 
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
@@ -59,7 +60,7 @@ class Talks(Involvement[CourseSession]):
 
     def describe(self, row: CourseSession, reading: Reading) -> Sentence:
         text = format_html("Intervention dans « {} »", link_to_record(row, str(row.course)))
-        return Sentence(text, [] if row.has_ended() else [row.when.capitalize()])
+        return Sentence(text, [] if row.has_ended() else [capfirst(row.when)])
 
     def summarise(self, rows: Sequence[CourseSession], reading: Reading) -> list[str]:
         return [format_html("Intervention : {}", link_to_record(row)) for row in rows]

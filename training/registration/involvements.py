@@ -12,10 +12,10 @@ from django.db.models import Case, Exists, F, OuterRef, Prefetch, Q, QuerySet, W
 from django.db.models.functions import RowNumber
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.html import format_html, format_html_join
+from django.utils.html import format_html
 
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
-from association.involvements.sentences import add_parties
+from association.involvements.sentences import add_parties, join_parts
 from association.involvements.year import Year, YearFacts
 from cms.backoffice.display import link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
@@ -152,8 +152,8 @@ class SessionsAttended(Involvement[AttendanceMark]):
         text = format_html("{} à « {} »", count, link_to_record(session, str(session.course)))
         if not self._may_name_attendees(session.course, reading.user):
             return Sentence(text)
-        names = [[link_to_record(seat, str(seat.person or "Personne effacée"))] for seat in session.attendees]
-        return Sentence(text, [format_html_join(", ", "{}", names)])
+        names = [link_to_record(seat, str(seat.person or "Personne effacée")) for seat in session.attendees]
+        return Sentence(text, [join_parts(*names, separator=", ")])
 
     def _may_name_attendees(self, course: Course, user: User) -> bool:
         if user.has_perm(VIEW_REGISTRATIONS):

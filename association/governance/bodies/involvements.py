@@ -18,9 +18,14 @@ from association.involvements.registry import (
     declare_no_involvement,
     register,
 )
-from association.involvements.sentences import describe_period, offer_transitions
+from association.involvements.sentences import (
+    add_parties,
+    describe_period,
+    offer_transitions,
+    tag_if_upcoming,
+)
 from association.involvements.year import Year, YearFacts
-from cms.backoffice.display import Tone, link_to_record, status_tag
+from cms.backoffice.display import link_to_record
 from cms.core.dated import ends_after_q, today
 from cms.core.french import format_count
 
@@ -61,7 +66,7 @@ class Mandates(Involvement[Mandate]):
         return Sentence(
             _describe_mandate(row, reading),
             details=[period],
-            status=status_tag("À venir", Tone.INFO) if row.start_on > today() else "",
+            status=tag_if_upcoming(row.start_on),
             actions=offer_transitions("mandate", row, views, reading),
         )
 
@@ -91,9 +96,7 @@ def _describe_mandate(row: Mandate, reading: Reading) -> str:
         text = format_html("{}, {}", seat, kind)
     else:
         text = format_html("{} : {}, {}", seat, link_to_record(row.person), kind)
-    if row.organisation and row.organisation != reading.record:
-        return format_html("{} ({})", text, link_to_record(row.organisation))
-    return text
+    return add_parties(text, reading, row.organisation)
 
 
 def _is_office(row: Mandate) -> bool:

@@ -7,7 +7,7 @@ from django.db.models import BigIntegerField, Exists, OuterRef, Prefetch, Q, Que
 from django.db.models.functions import Coalesce, TruncDate
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.html import format_html, format_html_join
+from django.utils.html import format_html
 
 from association.governance import year_facts
 from association.governance.models import Approval, Body, Mandate, Meeting, Participant, Presence
@@ -20,6 +20,7 @@ from association.involvements.registry import (
     declare_no_involvement,
     register,
 )
+from association.involvements.sentences import add_parties, join_parts
 from association.involvements.year import Year, YearFacts
 from association.meetings.models import DatePollInvitee
 from association.people.models import User
@@ -98,8 +99,8 @@ class Sittings(Involvement[Participant]):
 
     def describe(self, row: Participant, reading: Reading) -> Sentence:
         text = describe_meeting(row.meeting)
-        if row.organisation and row.organisation != reading.record and _is_convened(row, reading):
-            text = format_html("{} ({})", text, link_to_record(row.organisation))
+        if _is_convened(row, reading):
+            text = add_parties(text, reading, row.organisation)
         status = _format_attendance(row)
         if not reading.user.has_perm(VIEW_MEETINGS):
             return Sentence(text, status=status)
@@ -153,7 +154,7 @@ def _describe_attendees(row: Participant, reading: Reading) -> list[str]:
             names.append(name)
     if not names:
         return []
-    attendees = format_html_join(", ", "{}", ((name,) for name in names))
+    attendees = join_parts(*names, separator=", ")
     if not convened or convened in names:
         return [] if reading.is_person else [attendees]
     preposition = elide("de", row.person).removesuffix(str(row.person))

@@ -17,7 +17,7 @@ from association.involvements.registry import (
     declare_no_involvement,
     register,
 )
-from association.involvements.sentences import offer_transitions
+from association.involvements.sentences import add_parties, offer_transitions
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import today
 from cms.core.french import french_date
@@ -48,11 +48,8 @@ class Candidacies(Involvement[Candidate]):
         is_deputy = row.deputy == reading.record
         label = "Candidature à une suppléance" if is_deputy else "Candidature à une élection"
         text = format_html("{} ({})", link_to_record(row.resolution, label), meeting.body)
-        if row.person != reading.record:
-            text = format_html("{} : {}", text, link_to_record(row.person))
+        text = add_parties(text, reading, row.person, row.organisation)
         details = [row.post_name or str(row.resolution), f"Séance du {french_date(meeting.day)}"]
-        if row.organisation and row.organisation != reading.record:
-            details.append(link_to_record(row.organisation))
         if row.deputy and not is_deputy:
             details.append(format_html("Suppléance : {}", link_to_record(row.deputy)))
         return Sentence(text, details=details, status=_format_result(row))
@@ -101,15 +98,14 @@ class Consultations(Involvement[Participant]):
     def describe(self, row: Any, reading: Reading) -> Sentence:
         meeting = row.meeting
         text = format_html("Consultation écrite : {}", describe_meeting(meeting))
-        sides = [side for side in (row.person, row.organisation) if side and side != reading.record]
-        details = [meeting.title, *map(link_to_record, sides)]
+        text = add_parties(text, reading, row.person, row.organisation)
         if row.has_voted:
             status = status_tag("Vote reçu", Tone.SUCCESS)
         elif _is_vote_awaited(row):
             status = status_tag(f"Vote attendu jusqu’au {french_date(meeting.day)}", Tone.WARNING)
         else:
             status = status_tag("Sans vote", Tone.NEUTRAL)
-        return Sentence(text, details=details, status=status)
+        return Sentence(text, details=[meeting.title], status=status)
 
     def summarise(self, rows: Sequence[Participant], reading: Reading) -> list[str]:
         meetings = dict.fromkeys(row.meeting for row in rows if _is_vote_awaited(row))

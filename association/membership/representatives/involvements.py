@@ -4,15 +4,13 @@ from collections.abc import Sequence
 
 from django.db.models import QuerySet
 from django.urls import reverse
-from django.utils.html import format_html, format_html_join
+from django.utils.html import format_html
 
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
-from association.involvements.sentences import offer_transitions
+from association.involvements.sentences import describe_period, join_parts, offer_transitions, tag_if_upcoming
 from association.membership.representatives.models import Representative
 from association.membership.representatives.querysets import CONTACT_PROBLEMS
-from association.organisations.involvements import format_period, join_parts
 from cms.backoffice.display import Tone, link_to_record, mailto, phone_link, status_tag
-from cms.core.dated import has_ended
 
 
 @register
@@ -43,7 +41,7 @@ class Representatives(Involvement[Representative]):
     def describe(self, row: Representative, reading: Reading) -> Sentence:
         from association.membership.representatives.backoffice import representative_actions
 
-        details = [self.format_contact(row, reading), format_period(row)]
+        details = [self.format_contact(row, reading), describe_period(row.start_on, row.last_day)]
         if row.decision:
             details.append(f"Désigné par : {row.decision}")
         actions = offer_transitions(
@@ -85,9 +83,7 @@ class Representatives(Involvement[Representative]):
 
 def format_status(term: Representative) -> str:
     """Return what staff should check about a term loaded by `with_contact()`."""
-    if has_ended(term):
-        return ""
     if not term.is_active():
-        return status_tag("À venir", Tone.INFO)
+        return tag_if_upcoming(term.start_on)
     problems = [label for name, label in CONTACT_PROBLEMS.items() if not getattr(term, name)]
-    return format_html_join(" ", "{}", ((status_tag(label, Tone.WARNING),) for label in problems))
+    return join_parts(*(status_tag(label, Tone.WARNING) for label in problems), separator=" ")
