@@ -36,7 +36,9 @@ class Deliveries(Involvement[Delivery]):
 
     def describe(self, row: Delivery, reading: Reading) -> Sentence:
         text = format_html("Newsletter « {} »", link_to_record(row.campaign, row.campaign.subject))
-        return Sentence(text, [row.reason] if row.reason else [], format_outcome(row))
+        # The reason is worded for the recipient: « votre profil correspond… ».
+        details = [f"Motif : « {row.reason} »"] if row.reason else []
+        return Sentence(text, details, format_outcome(row))
 
 
 def format_outcome(delivery: Delivery) -> str:

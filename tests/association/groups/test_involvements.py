@@ -44,7 +44,7 @@ def test_hospital_sums_up_its_roles_by_group_with_those_it_leads_first(administr
     assert get_line(hospital, administrator, Line.GROUPS) == ["Thorax (animation)", "Sein (2 personnes)"]
     held = [strip_tags(sentence.text) for sentence in get_held(hospital, administrator, "group")]
     assert len(held) == 5
-    assert len([text for text in held if text.endswith("(Purpan)")]) == 1
+    assert len([text for text in held if text.endswith(" – Purpan")]) == 1
 
 
 @pytest.mark.both_databases

@@ -47,7 +47,7 @@ def test_licence_names_its_site_and_leaves_the_holdings_when_it_ends(reader):
     site.licences.create(activity=activity, number="76-1", start_on=date(2020, 3, 2), source="FINESS")
     site.licences.create(activity=activity, start_on=date(2015, 3, 2), end_on=date(2020, 3, 2))
     (held,) = get_held(hospital, reader, "licence")
-    assert strip_tags(held.text).endswith(" · Nord")
+    assert strip_tags(held.text).endswith(" – Nord")
     assert held.details == ["Depuis le 2 mars 2020 · n° 76-1 · source : FINESS"]
     assert [told.text.startswith("Fin") for told in get_told(site, reader, "licence")] == [False, True, False]
 

@@ -65,7 +65,7 @@ def test_hospital_lists_the_posts_of_its_sites_with_ways_to_call(administrator, 
     add_post(create_person(last_name="Bientôt"), hospital, start_on=today() + timedelta(days=9))
     add_post(create_person(last_name="Parti"), hospital, end_on=today() - timedelta(days=9))
     current, coming = get_held(hospital, administrator, "post")
-    assert strip_tags(current.text) == "Poste : Anne Abel, Oncologue · Site nord"
+    assert strip_tags(current.text) == "Poste : Anne Abel, Oncologue – Site nord"
     assert 'href="tel:' in current.details[0]
     assert 'href="mailto:anne@chu.invalid"' in current.details[0]
     assert coming.details[0].startswith("À partir du")
