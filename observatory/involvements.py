@@ -72,7 +72,7 @@ class BoardActivity(Involvement[MeetingCount]):
     permissions = ("observatory.view_extract",)
     topic = Topic.CARE
     organisation = ("board__organisation",)
-    related = ("board",)
+    related = ("board__organisation",)
 
     def describe(self, row: MeetingCount, reading: Reading) -> Sentence:
         return Sentence(str(row))
