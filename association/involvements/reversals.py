@@ -43,7 +43,10 @@ class Reversal:
         names: The logged fields whose old value is known for sure.
         unsure_names: The others. Foreign keys, child rows and custom fields are logged as labels, and an
             import logs all but its texts as it displayed them.
+        derived_names: The fields that the edit form works out from others.
     """
+
+    derived_names: tuple[str, ...] = ()
 
     def __init__(self, record: Any, entry: AuditEntry, *, ambiguous_names: Collection[str] = ()) -> None:
         self.record = record
@@ -74,6 +77,14 @@ class Reversal:
         if changed := [name for name in self.names if not self.holds_new_value(name)]:
             raise BusinessRuleError(
                 f"La fiche a de nouveau été modifiée depuis ({self.format_labels(changed)})."
+            )
+
+    def check_side_effects(self, changes: dict[str, list]) -> None:
+        """Raise BusinessRuleError if the form has replaced a value that the entry had left alone."""
+        replaced = [name for name, values in changes.items() if name in self.derived_names and all(values)]
+        if names := [name for name in replaced if name not in self.values]:
+            raise BusinessRuleError(
+                f"Cela changerait aussi un autre champ ({self.format_labels(names)}). Utilisez « Modifier »."
             )
 
     def is_sure(self, name: str) -> bool:

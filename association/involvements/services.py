@@ -68,6 +68,7 @@ def revert_change(
             f"La fiche n’accepte plus l’ancienne valeur ({saved.format_labels(replaced)})."
         )
     changes = diff_values(record, before, get_stored_values(model, record.pk))
+    reversal.check_side_effects(changes)
     audit.record(record, REVERT_ACTION, changes=changes, data={"entry": entry.pk}, user=user)
 
 

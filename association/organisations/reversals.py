@@ -12,6 +12,8 @@ DEPARTMENT = "department"
 class OrganisationReversal(Reversal):
     """The department is logged as a label. That only serves to check what the form derives."""
 
+    derived_names = (DEPARTMENT, "order_year")
+
     def is_sure(self, name: str) -> bool:
         if name == DEPARTMENT:
             return "postcode" in self.values and all(self.values[DEPARTMENT])

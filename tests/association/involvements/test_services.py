@@ -163,6 +163,20 @@ def test_refusal_changes_nothing(administrator, action, changes, refusal):
     assert (list(Organisation.objects.values()), effects.actions) == (before, [])
 
 
+@pytest.mark.parametrize(
+    ("stored", "changes"),
+    [
+        ({"order_number": "B", "order_year": 2020}, {"order_number": ["A", "B"]}),
+        ({"postcode": "31000", "department_id": "31"}, {"postcode": ["81000", "31000"]}),
+    ],
+)
+def test_value_that_the_change_left_alone_is_not_derived_again(administrator, stored, changes):
+    hospital = OrganisationFactory(**stored)
+    with pytest.raises(BusinessRuleError, match="changerait aussi"):
+        revert(hospital, log_edit(hospital, **changes), administrator)
+    assert Organisation.objects.values(*stored).get(pk=hospital.pk) == stored
+
+
 def test_erased_values_another_record_and_a_reader_are_refused(administrator, create_staff_user):
     hospital = OrganisationFactory()
     entry = log_edit(hospital, city=["Albi", "Toulouse"])
