@@ -157,6 +157,13 @@ class Thread:
         return links
 
     @property
+    def repeat_count(self) -> int:
+        """The entries of the topic that « Tout » leaves out, because another entry tells the same fact."""
+        if self.topic is None:
+            return 0
+        return len(set(self.story.get_events(self.topic)) - set(self.story.get_events()))
+
+    @property
     def newer_url(self) -> str:
         return self.build_url(self.topic, self.page.number - 1) if self.page.has_previous() else ""
 

@@ -6,9 +6,10 @@ import pytest
 from django.utils.html import format_html
 
 from association.involvements.backoffice import Thread, build_lines, fold_details
-from association.involvements.registry import Line
+from association.involvements.registry import Line, Topic
 from association.involvements.story import Story
 from cms.backoffice.roles import Role
+from cms.core import audit
 from tests.association.finance.rows import create_invoice
 from tests.association.membership.rows import create_contact
 from tests.factories import OrganisationFactory, UserFactory, create_affiliation
@@ -43,6 +44,15 @@ def test_thread_keeps_its_topic_from_page_to_page(story, rf):
     last = Thread(story, rf.get(first.older_url))
     assert [entry.day.day for entry, _ in last.entries] == [7]
     assert (last.newer_url, last.older_url) == ("/fiche/?sujet=fonctions#fil", "")
+
+
+def test_changes_say_how_many_of_them_the_whole_thread_tells_otherwise(rf):
+    hospital = OrganisationFactory()
+    audit.record(hospital, "correspondence.add_note")
+    audit.record(hospital, "backoffice.edit", changes={"city": ["Albi", "Toulouse"]})
+    story = Story(hospital, UserFactory(is_superuser=True))
+    assert Thread(story, rf.get("/", {"sujet": Topic.CHANGES.value})).repeat_count == 1
+    assert Thread(story, rf.get("/")).repeat_count == 0
 
 
 def test_wrong_topic_or_page_is_no_error(story, rf):
