@@ -71,6 +71,13 @@ def get_subject_answers(subject: Subject) -> QuerySet[Answer]:
     )
 
 
+def erase_from_answers(rows: QuerySet[Answer], subject: Subject) -> None:
+    """Remove a delegate. Their address goes with their name, even if other people read it."""
+    mentions = Mentions(subject)
+    mentions.rows(rows, "delegate_name", "delegate_email").update(delegate_email="")
+    mentions.redact_rows(rows, "delegate_name", "delegate_function")
+
+
 def get_subject_declaration_files(subject: Subject) -> QuerySet[DeclarationFile]:
     """Return the files for the préfecture that were issued while the person was an officer."""
     condition = Q(pk__in=[])
@@ -180,6 +187,7 @@ declare_table(
     person=("participant__person", "deputy"),
     texts=DELEGATE_TEXTS,
     rows=get_subject_answers,
+    erase=erase_from_answers,
     export_columns={
         "Séance": "participant__meeting",
         "Au nom de": lambda row: get_represented_name(row.participant),

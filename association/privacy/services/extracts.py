@@ -19,7 +19,7 @@ from association.people.services.declarations import log_declaration_access
 from association.privacy.services import export, review
 from association.privacy.services.export import ExportSection
 from association.privacy.services.former_identifiers import add_former_identifiers
-from association.privacy.services.identities import Occurrence, get_recorded_names
+from association.privacy.services.identities import Occurrence, get_recorded_names, read_occurrences
 from association.privacy.services.requesters import Requester
 from association.privacy.services.review import Candidate, find_keys
 from association.privacy.services.subjects import get_linked_subjects
@@ -98,12 +98,18 @@ class Extract:
         certain = find_keys(policy, replace(owner, is_self_service=True)) - by_address
         own_occurrences = _group_by_row(policy, self.requester.occurrences)
         stranger_keys = _group_by_row(policy, self.requester.strangers).keys()
+        signed = read_occurrences(policy, certain) if policy.reviewed_columns else ()
+        signed_by_others = {
+            found.pk for found in signed if found.identity.words != self.requester.named.words
+        }
+        signed_by_others -= own_occurrences.keys()
         mentioning = {}
         for pk, values in rows.items():
             if pk in certain and not policy.reviewed_columns:
                 self._rows[policy.model].append(values)
             elif pk in certain:
-                self._add(policy, pk, values, "" if policy.person else OTHER_AUTHOR_DOUBT)
+                is_theirs = policy.person and pk not in signed_by_others
+                self._add(policy, pk, values, "" if is_theirs else OTHER_AUTHOR_DOUBT)
             elif pk in by_key:
                 self._add(policy, pk, values, OTHER_AUTHOR_DOUBT)
             elif pk in own_occurrences:

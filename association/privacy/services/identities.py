@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 
@@ -98,6 +98,12 @@ def iter_occurrences(text: str = "") -> Iterator[Occurrence]:
                     yield occurrence
 
 
+def read_occurrences(policy: TablePolicy, keys: Collection[object]) -> Iterator[Occurrence]:
+    """Yield whoever some rows of one table name."""
+    for rank in range(len(policy.get_identity_columns())):
+        yield from _read(policy, rank, policy.table.filter(pk__in=keys))
+
+
 def get_occurrence(source: str, pk: int) -> Occurrence | None:
     """Return the occurrence that a URL names, or None if its row no longer names anybody."""
     for policy in get_table_policies():
@@ -156,7 +162,7 @@ def _get_source(policy: TablePolicy, rank: int) -> str:
 def _narrow(rows: QuerySet, columns: IdentityColumns, text: str) -> QuerySet:
     """Filter to the rows that may match, so that a large table is not read whole."""
     if columns.parse:
-        return rows
+        return rows.exclude(**{columns.email: ""})
     if not columns.name:
         words = text.split()[:MAX_SEARCH_WORDS]
         return rows.filter(Q(*((f"{columns.email}__icontains", word) for word in words)))
@@ -174,7 +180,11 @@ def _read(policy: TablePolicy, rank: int, rows: QuerySet) -> Iterator[Occurrence
             name = " ".join(filter(None, values[: len(columns.name)]))
             email = values[-1] if columns.email else ""
         name = " ".join(name.replace(REDACTED_PLACEHOLDER, "").split())[:MAX_NAME_LENGTH]
-        if not email or ERASED_ADDRESS_PATTERN.fullmatch(email) or len(email) > MAX_EMAIL_LENGTH:
+        if (
+            "@" not in (email or "")
+            or ERASED_ADDRESS_PATTERN.fullmatch(email)
+            or len(email) > MAX_EMAIL_LENGTH
+        ):
             email = ""
         identity = Identity(name, email.lower())
         if identity.words or identity.email:

@@ -1,10 +1,14 @@
 """Anybody on file is found, handed their data and erased, and nobody else's data goes with it."""
 
+from types import SimpleNamespace
+
 import pytest
+from django.db import transaction
 from django.urls import reverse
 
 from association.organisations.models import OrganisationContact
 from association.people.models import DeclarationAccess, User
+from association.privacy import carry_over
 from association.privacy.backoffice.search import search_without_person
 from association.privacy.services import erasure, erasure_choices, export, extracts, identities, requests
 from association.privacy.services.erasure_choices import ErasureChoices
@@ -29,7 +33,7 @@ TABLES = (
     "people.Person", "people.User", "account.EmailAddress", "people.PersonEmail", "privacy.ErasureRequest",
     "organisations.Organisation", "organisations.OrganisationContact", "membership.Application",
     "audiences.Contact", "registration.SignUpRequest", "wagtailforms.FormSubmission", "outbox.Message",
-    "governance.Elector", "outbox.Attachment", "correspondence.Correspondence",
+    "governance.Elector", "outbox.Attachment", "correspondence.Correspondence", "governance.Answer",
 )  # fmt: skip
 
 
@@ -113,6 +117,20 @@ def test_note_that_names_somebody_else_waits_for_staff(officer, person):
 
     assert "conflit" not in read(extract)
     assert [row.doubt for row in extract.candidates] == ["Cite aussi Paul Roux."]
+
+
+def test_email_that_a_stranger_sent_about_her_waits_for_staff(officer, person):
+    for sender, text in (
+        (f"{NAME} <{EMAIL}>", "Je viendrai."),
+        ("Paul Roux <p@chu.invalid>", "Je me plains."),
+    ):
+        row = create_row("correspondence.Correspondence", kind="received", sender=sender, received_text=text)
+        row.people.add(person)
+
+    text = read(open_extract(requester=Requester(person, person.user), by=officer))
+
+    assert "Je viendrai" in text
+    assert "Roux" not in text
 
 
 def test_vote_that_her_deputy_cast_waits_for_staff(officer, person):
@@ -206,6 +224,38 @@ def test_ticked_text_loses_her_name_but_not_the_shared_address(officer):
     erase(officer, {get_reference(own), get_reference(hospital)}, identity=ASSISTANT)
 
     assert_stored(hospital, email=MAILBOX, notes=REDACTED)
+
+
+def test_address_without_her_name_goes_from_the_answer_that_announces_her(officer):
+    address = "lulu75@poste.invalid"
+    answer = create_row("governance.Answer", delegate_name="Léa Durand", delegate_email=address)
+    create_message(address)
+
+    erase(officer, identity=Identity("Léa Durand", address))
+
+    assert_stored(answer, delegate_name="[effacé]", delegate_email="")
+
+
+def test_what_an_erasure_leaves_is_nobody_on_file():
+    create_row("governance.Answer", delegate_name="[effacé]", delegate_email="[effacé]")
+
+    assert search_without_person("efface") == []
+
+
+def test_restore_erases_an_assistant_again_with_the_same_choices(officer):
+    own = create_contact("Léa Durand", MAILBOX)
+    colleague = create_contact("Marc Directeur", MAILBOX)
+    ticked, spared = [create_row("organisations.Organisation", notes="Voir Léa Durand") for _ in range(2)]
+    with transaction.atomic():
+        erase(officer, {get_reference(own), get_reference(ticked)}, identity=ASSISTANT)
+        former = SimpleNamespace(data=carry_over.read_erasures())
+        transaction.set_rollback(True)
+
+    assert carry_over.repeat_erasures(former) == []
+
+    assert list(OrganisationContact.objects.all()) == [colleague]
+    assert_stored(ticked, notes=REDACTED)
+    assert_stored(spared, notes="Voir Léa Durand")
 
 
 def test_newsletter_contact_is_erased_with_her_messages_and_told(officer):
