@@ -28,7 +28,9 @@ restoration = import_module("association.correspondence.migrations.0005_restore_
 def old_apps():
     """Return the models that the migration sees, with the table of notes until the test rolls back."""
     apps = MigrationLoader(connection).project_state(("correspondence", "0004_move_notes")).apps
-    sql, _ = connection.schema_editor().table_sql(apps.get_model("organisations", "OrganisationNote"))
+    editor = connection.schema_editor()
+    editor.deferred_sql = []  # Entering the editor sets it, but SQLite refuses that within a transaction.
+    sql, _ = editor.table_sql(apps.get_model("organisations", "OrganisationNote"))
     with connection.cursor() as cursor:
         cursor.execute(sql)
     return apps
