@@ -40,6 +40,11 @@ TEXTS_RETENTION_POLICY = {
 }
 
 
+def describe_meeting_of(item: AgendaItem) -> str:
+    """Name an item's meeting. Staff must know that a passage is confidential before they hand it over."""
+    return f"{item.meeting} (point confidentiel)" if item.is_confidential else str(item.meeting)
+
+
 def get_subject_meetings(subject: Subject) -> QuerySet[Meeting]:
     """Return the meetings that a person created, or whose minutes or text fields name them."""
     attended = Presence.objects.filter(person=subject.person_id or 0).values("participant__meeting")
@@ -123,7 +128,8 @@ declare_table(
     "Points d’un ordre du jour, ou d’un procès-verbal, qui citent la personne",
     **MINUTES_RETENTION_POLICY,
     texts=("title", "notes"),
-    export_columns={"Séance": "meeting", "Point": "title", "Résumé des débats": "notes"},
+    export_columns={"Séance": describe_meeting_of, "Point": "title", "Résumé des débats": "notes"},
+    related=("meeting__body",),
 )
 declare_table(
     "governance.AgendaDocument",

@@ -9,6 +9,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from association.governance.meetings.personal_data import (
     MINUTES_RETENTION_POLICY,
     PROCESSING_PURPOSE,
+    describe_meeting_of,
     get_subject_meetings,
 )
 from association.governance.models import (
@@ -138,10 +139,11 @@ declare_table(
     person=("owner",),
     texts=("text", "initial_text"),
     export_columns={
-        "Séance": "item__meeting",
+        "Séance": lambda row: describe_meeting_of(row.item),
         "Texte": lambda row: "Confidentiel" if row.item.is_confidential else row.text,
         "Échéance": "due_on",
     },
+    related=("item__meeting__body",),
 )
 declare_table(
     "governance.Ballot",

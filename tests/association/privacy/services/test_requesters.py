@@ -6,6 +6,7 @@ import pytest
 from django.db import transaction
 from django.urls import reverse
 
+from association.governance.models import AgendaItem
 from association.organisations.models import OrganisationContact
 from association.people.models import DeclarationAccess, User
 from association.privacy import carry_over
@@ -131,6 +132,21 @@ def test_email_that_a_stranger_sent_about_her_waits_for_staff(officer, person):
 
     assert "Je viendrai" in text
     assert "Roux" not in text
+
+
+def test_passage_of_a_confidential_item_says_so_to_staff(officer, person, monkeypatch):
+    tables = [POLICIES[label] for label in ("governance.AgendaItem", "governance.Resolution")]
+    monkeypatch.setattr(extracts, "get_table_policies", lambda: tables)
+    item = create_row("governance.AgendaItem", audience=AgendaItem.Audience.CONFIDENTIAL, notes=MENTION)
+    create_row("governance.Resolution", item=item, text=MENTION)
+
+    extract = open_extract(requester=Requester(person), by=officer)
+
+    assert extract.get_sections() == []
+    assert [row.values["Séance"].endswith("(point confidentiel)") for row in extract.candidates] == [
+        True,
+        True,
+    ]
 
 
 def test_vote_that_her_deputy_cast_waits_for_staff(officer, person):
