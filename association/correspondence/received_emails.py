@@ -81,7 +81,8 @@ def read_eml(content: bytes) -> ReceivedEmail:
         parts.append(_Part(INCOMPLETE_NOTICE))
     text = "\n\n".join(part.text for part in parts)
     names = [part.file_name for part in parts if part.file_name]
-    return _build_email(_get_sender(message), message.get("Subject", ""), sent_at, text, names)
+    recipients = [str(header) for name in ("To", "Cc") for header in message.get_all(name, [])]
+    return _build_email(_get_sender(message), message.get("Subject", ""), sent_at, text, names, recipients)
 
 
 @dataclass(frozen=True)
@@ -145,7 +146,8 @@ def read_msg(content: bytes) -> ReceivedEmail:
         if not (attachment.properties.int_prop_value(constants.PID_ATTACH_FLAGS) or 0) & INLINE_IMAGE_FLAG
     ]
     subject = _get_property(message, constants.PID_SUBJECT)
-    return _build_email(_get_outlook_sender(message), subject, message.sent_date, text, names)
+    recipients = [_format_sender(row.name, row.email_address) for row in message.recipients]
+    return _build_email(_get_outlook_sender(message), subject, message.sent_date, text, names, recipients)
 
 
 def _get_outlook_sender(message: OutlookMessage) -> str:
@@ -176,14 +178,22 @@ def _get_property(message: OutlookMessage, property_id: int) -> str:
 
 
 def _format_sender(name: str, address: str) -> str:
+    if "@" not in address and name:  # Exchange has paths of its own.
+        return name
     if address in ("", "<>"):
         return name
     return f"{name} <{address}>" if name and name != address else address
 
 
 def _build_email(
-    sender: str, subject: str, sent_at: datetime | None, text: str, file_names: list[str]
+    sender: str,
+    subject: str,
+    sent_at: datetime | None,
+    text: str,
+    file_names: list[str],
+    recipients: list[str],
 ) -> ReceivedEmail:
+    """The text ends with the recipients, by which an erasure finds the e-mails that only address somebody."""
     text = normalize_multiline(_replace_raw_bytes(text))
     sender = normalize_line(_replace_raw_bytes(sender))
     subject = normalize_line(_replace_raw_bytes(subject))
@@ -197,6 +207,8 @@ def _build_email(
         names[MAX_NAMED_ATTACHMENTS:] = ["…"]
     if names:
         paragraphs.append(f"[Joint à l’original : {', '.join(names)}]")
+    if addressed_to := normalize_line(_replace_raw_bytes(", ".join(filter(None, recipients)))):
+        paragraphs.append(f"[Adressé à : {addressed_to[:MAX_TEXT_LENGTH]}]")
     return ReceivedEmail(sender, subject, sent_at, "\n\n".join(paragraphs))
 
 

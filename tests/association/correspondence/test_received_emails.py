@@ -131,3 +131,9 @@ def test_letter_is_recognised_by_its_content(name, content, refusal):
     form = NoteForm({}, {"letter": SimpleUploadedFile(name, content)})
     assert form.is_valid() == (not refusal)
     assert refusal in str(form.errors)
+
+
+def test_text_ends_with_the_recipients_so_that_an_erasure_finds_them():
+    recipients = b"To: a@reseau.invalid\r\nCc: =?utf-8?Q?Zo=C3=A9_Canari?= <zoe@chu.invalid>\r\n"
+    email = read_eml(HEADERS + recipients + PLAIN + b"Oui")
+    assert email.text == "Oui\n\n[Adressé à\u00a0: a@reseau.invalid, Zoé Canari <zoe@chu.invalid>]"
