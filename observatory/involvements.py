@@ -173,7 +173,8 @@ class EditionsDelivered(Involvement[EditionDelivery]):
         return rows.select_related("edition", "organisation").defer("edition__content")
 
     def describe(self, row: EditionDelivery, reading: Reading) -> Sentence:
-        text = format_html("Remise de « {} » à {}", row.edition, row.address)
+        recipient = f" à {row.address}" if row.address else ""  # An erasure empties the address.
+        text = format_html("Remise de « {} »{}", row.edition, recipient)
         return Sentence(add_parties(text, reading, row.organisation))
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.html import format_html
 
 from association.involvements.registry import (
@@ -38,13 +38,20 @@ declare_no_involvement(
 )
 
 
+def build_is_running(model: type[Entry]) -> Q:
+    """Match the entries that are open. One also closes with a facility on which it depends."""
+    return Q(Exists(model.objects.running().filter(pk=OuterRef("pk"))))
+
+
 class BaseEntries[Row: Entry](Involvement[Row]):
     """The entries of one directory. They have no start: the day on which one was typed tells nothing."""
 
     topic = Topic.CARE
-    end = "closed_on"
     related: tuple[str, ...] = ("organisation",)
     prefetched: tuple[str, ...] = ("changes",)
+
+    def get_current_filter(self) -> Q:
+        return build_is_running(self.model)
 
     def prepare(self, rows: Any, reading: Reading) -> QuerySet[Row]:
         return super().prepare(rows.with_public_page(), reading)
@@ -82,9 +89,11 @@ class FollowedBoards(Involvement[TumorBoard]):
     permissions = ("privacy.view_erasurerequest",)
     topic = Topic.CARE
     person = ("followers",)
-    end = "closed_on"
     position = 25
     related = ("organisation",)
+
+    def get_current_filter(self) -> Q:
+        return build_is_running(self.model)
 
     def describe(self, row: TumorBoard, reading: Reading) -> Sentence:
         text = format_html("Suit {} dans son agenda", link_to_record(row, row.title))

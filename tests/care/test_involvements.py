@@ -115,3 +115,13 @@ def test_unanswered_need_and_error_are_open(hospital, manager):
     ErrorReport.objects.create(organisation=hospital, topic="contact", answered_on=today())
     assert read_open_line(hospital, manager) == ["Demande : Visio", f"Erreur signalée le {today():%d/%m/%Y}"]
     assert Story(hospital, manager).count_by_topic()[Topic.CARE] == 4
+
+
+@pytest.mark.both_databases
+def test_nobody_holds_a_board_whose_facility_has_closed(hospital, create_staff_user):
+    administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    doctor = create_person()
+    create_entry(organisation=hospital, coordinator=doctor).followers.add(doctor)
+    hospital.closed_on = today()
+    hospital.save()
+    assert [read_held(doctor, administrator, code) for code in ("board", "followed_board")] == [[], []]

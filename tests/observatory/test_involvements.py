@@ -4,11 +4,22 @@ from datetime import timedelta
 
 import pytest
 
+from association.involvements.registry import Reading
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from observatory.dashboard import severe_difficulties
 from observatory.indicators.services import install_default_indicators
-from observatory.models import Collection, Cycle, Difficulty, Indicator, Lesson, Sentinel
+from observatory.involvements import EditionsDelivered
+from observatory.models import (
+    Collection,
+    Cycle,
+    Difficulty,
+    Edition,
+    EditionDelivery,
+    Indicator,
+    Lesson,
+    Sentinel,
+)
 from observatory.sentinels.services import open_cycle
 from tests.care.factories import create_centre, create_facility
 from tests.factories import create_person
@@ -110,3 +121,10 @@ def test_record_holds_the_corrected_values_of_its_last_year(manager):
     indicator.values.create(year=2025, numerator=6, corrects=mistake, **values)
     (held,) = read_held(centre, manager, "indicator_value")
     assert held.endswith("2025 : 6")
+
+
+def test_delivery_whose_address_was_erased_names_no_recipient(manager):
+    centre = create_centre()
+    edition = Edition(year=2025, number=1, kind=Edition.Kind.DASHBOARD)
+    delivery = EditionDelivery(edition=edition, organisation=centre, delivered_on=today())
+    assert EditionsDelivered().describe(delivery, Reading(centre, manager)).text.endswith("»")

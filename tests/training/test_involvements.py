@@ -5,7 +5,9 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
+from association.involvements.registry import Topic
 from association.involvements.story import Story
+from association.people.services.staff import grant_role
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from tests.factories import OrganisationFactory, create_person
@@ -155,3 +157,13 @@ def test_need_complaint_and_opinion_name_the_other_side(course, manager):
         f"Réclamation, à traiter d’ici le {complaint.due_on:%d/%m/%Y}"
     ]
     assert read_thread(hospital, manager, "partner_opinion") == ["Avis sur « Annonce » : 4 sur 5"]
+
+
+def test_whoever_counts_trainees_and_manages_events_gets_no_link_to_a_course(course, create_staff_user):
+    user = create_staff_user(Role.COMMUNICATION_OFFICER)
+    grant_role(user=user, role=Role.MEMBERSHIP_ADMINISTRATOR, by=None)
+    hospital = OrganisationFactory()
+    attend(factories.create_session(course, days=-5), hospital, "Barault", True)
+    story = Story(hospital, user)
+    (entry,) = story.get_entries(story.get_events(Topic.TRAINING))
+    assert "href" not in entry.sentence.text

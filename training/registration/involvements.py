@@ -149,7 +149,10 @@ class SessionsAttended(Involvement[AttendanceMark]):
     def describe(self, row: Any, reading: Reading) -> Sentence:
         session = row.slot.session
         count = format_count(len(session.attendees), "participant")
-        text = format_html("{} à « {} »", count, link_to_record(session, str(session.course)))
+        title = str(session.course)
+        if session.course.kind == Course.Kind.EVENT or reading.user.has_perm("catalogue.view_coursesession"):
+            title = link_to_record(session, title)
+        text = format_html("{} à « {} »", count, title)
         if not self._may_name_attendees(session.course, reading.user):
             return Sentence(text)
         names = [link_to_record(seat, str(seat.person or "Personne effacée")) for seat in session.attendees]

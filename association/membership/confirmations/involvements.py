@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils.html import format_html
 from django.utils.text import capfirst
@@ -13,7 +13,7 @@ from association.involvements.sentences import offer_transitions
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
 from association.membership.involvements import MembershipInvolvement
-from association.membership.models import ChangeProposal, Confirmation
+from association.membership.models import ChangeProposal, Confirmation, Membership
 from cms.backoffice.display import link_to_record, status_tag
 from cms.core.dated import today
 from cms.core.french import french_date
@@ -66,7 +66,8 @@ class Confirmations(MembershipInvolvement[Confirmation]):
         return Confirmation.objects.annotate(dated_at=Coalesce("answered_at", "campaign__opened_at"))
 
     def get_current_filter(self) -> Q:
-        is_awaited = Q(answered_at=None, campaign__closed_at=None, campaign__deadline__gte=today())
+        is_member = Exists(Membership.objects.active().filter(organisation=OuterRef("organisation")))
+        is_awaited = Q(is_member, answered_at=None, campaign__closed_at=None, campaign__deadline__gte=today())
         return is_awaited | (~Q(remarks="") & Q(settled_at=None))
 
     def prepare(self, rows: QuerySet[Confirmation], reading: Reading) -> QuerySet[Confirmation]:

@@ -167,3 +167,11 @@ def test_whom_to_call_is_the_holder_of_today_then_the_deputies(administrator, cr
     clerk = factories.UserFactory()
     clerk.user_permissions.add(permission)
     assert read_line(clinic, clerk, Line.CALL)[0] == "Anne Roux, titulaire · anne@a.invalid"
+
+
+def test_no_confirmation_is_awaited_from_a_member_that_has_left(administrator):
+    membership = create_membership()
+    campaign = ConfirmationCampaign.objects.create(year=2022, deadline=ago(-9))
+    campaign.confirmations.create(organisation=membership.organisation)
+    memberships.dissolve(membership=membership, on=ago(1))
+    assert read_line(membership.organisation, administrator, Line.OPEN) == []
