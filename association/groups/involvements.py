@@ -4,7 +4,19 @@ from collections.abc import Sequence
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import BigIntegerField, Case, F, OuterRef, Q, QuerySet, Subquery, Value, When
+from django.db.models import (
+    BigIntegerField,
+    Case,
+    F,
+    Min,
+    OuterRef,
+    Prefetch,
+    Q,
+    QuerySet,
+    Subquery,
+    Value,
+    When,
+)
 from django.db.models.functions import Coalesce, Least
 from django.urls import reverse
 from django.utils.html import format_html
@@ -27,6 +39,7 @@ from association.involvements.year import Year, YearFacts
 from association.people.models import Affiliation
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import ends_after_q, today
+from cms.core.french import format_count
 
 Role = GroupRole.Role
 
@@ -168,7 +181,10 @@ def _summarise_group(roles: Sequence[GroupRole], reading: Reading) -> str:
 
 @register
 class GroupMeetingsAttended(Involvement[Invitee]):
-    """The presences at the meetings of groups. Each row keeps the organisation of that day."""
+    """The presences at the meetings of groups. Each row keeps the organisation of that day.
+
+    On an organisation's record, one row stands for all its people at a meeting.
+    """
 
     code = "group_meeting"
     label = "Réunions de groupes"
@@ -179,21 +195,45 @@ class GroupMeetingsAttended(Involvement[Invitee]):
     organisation = ("organisation",)
     start = "meeting__starts_at"
     position = 40
-    related = ("meeting__group", "person", "organisation")
+    related = ("meeting__group", "organisation")
 
     def get_rows(self) -> QuerySet[Invitee]:
         return Invitee.objects.filter(
             presence__in=Invitee.Presence.present(), meeting__state=GroupMeeting.State.HELD
         )
 
-    def describe(self, row: Invitee, reading: Reading) -> Sentence:
+    def filter_by_record(self, rows: QuerySet[Invitee], reading: Reading) -> QuerySet[Invitee]:
+        own_rows = super().filter_by_record(rows, reading)
+        if reading.is_person:
+            return own_rows
+        return rows.filter(pk__in=own_rows.values("meeting").annotate(first=Min("pk")).values("first"))
+
+    def prepare(self, rows: QuerySet[Invitee], reading: Reading) -> QuerySet[Invitee]:
+        rows = super().prepare(rows, reading)
+        if reading.is_person:
+            return rows
+        attendees = super().filter_by_record(self.get_rows(), reading)
+        attendees = attendees.select_related("person", "organisation").order_by("person__search_text")
+        return rows.prefetch_related(Prefetch("meeting__invitees", attendees, to_attr="attendees"))
+
+    def describe(self, row: Any, reading: Reading) -> Sentence:
         text = link_to_record(row.meeting, f"Réunion du groupe « {row.meeting.group} »")
-        text = add_parties(text, reading, row.person, row.organisation)
-        status = status_tag(row.get_presence_display(), Tone.SUCCESS)
-        return Sentence(text, details=[row.meeting.title], status=status)
+        if reading.is_person:
+            status = status_tag(row.get_presence_display(), Tone.SUCCESS)
+            return Sentence(add_parties(text, reading, row.organisation), [row.meeting.title], status)
+        names = [_name_attendee(attendee, reading) for attendee in row.meeting.attendees]
+        text = format_html("{} : {}", text, format_count(len(names), "participant"))
+        return Sentence(text, [join_parts(row.meeting.title, join_parts(*names, separator=", "))])
 
     def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
         return year_facts.get_meeting_facts(year, self.get_rows())
+
+
+def _name_attendee(row: Invitee, reading: Reading) -> str:
+    name = link_to_record(row.person)
+    if row.organisation and row.organisation != reading.record:
+        return format_html("{} ({})", name, link_to_record(row.organisation))
+    return name
 
 
 @register

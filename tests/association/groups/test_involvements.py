@@ -14,6 +14,7 @@ from tests.association.governance.test_involvements import get_line
 from tests.association.groups.factories import create_group, create_invitee, create_meeting, create_role
 from tests.association.people.test_involvements import get_held, get_told
 from tests.association.row_factories import create_site
+from tests.records import read_thread
 
 DAY = timedelta(days=1)
 
@@ -79,10 +80,28 @@ def test_only_meetings_attended_are_told_and_not_to_every_reader_of_groups(admin
     hospital = factories.OrganisationFactory()
     for state, presence in (("held", "remote"), ("held", "excused"), ("cancelled", "on_site")):
         create_invitee(create_meeting(group, today() - DAY, state), person, presence, organisation=hospital)
+    [told] = get_told(person, administrator, "group_meeting")
+    assert strip_tags(told.status) == "À distance"
+    assert len(get_told(hospital, administrator, "group_meeting")) == 1
     for record in (person, hospital):
-        [told] = get_told(record, administrator, "group_meeting")
-        assert strip_tags(told.status) == "À distance"
         assert not get_told(record, trainer, "group_meeting")
+
+
+def test_hospital_tells_a_meeting_once_with_those_who_came_from_it_and_its_sites(administrator):
+    hospital = factories.OrganisationFactory()
+    site = factories.OrganisationFactory(kind="site", parent=hospital, display_name="Purpan")
+    meeting = create_meeting(create_group(), today() - DAY, "held")
+    for name, presence, organisation in (
+        ("Cros", "on_site", factories.OrganisationFactory()),
+        ("Dax", "excused", hospital),
+        ("Bru", "remote", site),
+        ("Amat", "on_site", hospital),
+    ):
+        person = factories.create_person(first_name="Léa", last_name=name)
+        create_invitee(meeting, person, presence, organisation=organisation)
+    [told] = read_thread(hospital, administrator, "group_meeting")
+    assert ": 2 participants | " in told
+    assert told.endswith("Léa Amat, Léa Bru (Purpan)")
 
 
 def test_open_actions_are_to_follow_the_overdue_first(administrator, trainer):
