@@ -78,6 +78,9 @@ class Boards(BaseEntries[TumorBoard]):
             add_parties(text, reading, row.organisation), [row.schedule], format_entry_status(row)
         )
 
+    def get_actions(self, reading: Reading) -> list[Action]:
+        return [] if reading.is_person else offer_creation("Ajouter une RCP", self.model, reading)
+
 
 @register
 class FollowedBoards(Involvement[TumorBoard]):

@@ -5,11 +5,11 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel
 from wagtail.admin.ui.tables import Column
 
 from association.organisations.backoffice.organisations import organisation_chooser
-from care.entries.backoffice.entries import ConfirmEntryView, CreateEntryView, EditEntryView, EntryViewSet
+from care.entries.backoffice.entries import ConfirmEntryView, EditEntryView, EntryViewSet
 from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS, EntryForm
 from care.entries.status import get_entry_status, get_entry_tone
 from care.facilities.filters import build_facility_filter
-from care.facilities.record_forms import FacilityRecordViewSet, get_requested_facility
+from care.facilities.record_forms import FacilityRecordViewSet
 from care.models import AssociatedSite, DccDeployment, DeclaredActivity
 from care.tones import get_threshold_tone
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
@@ -31,16 +31,8 @@ class AssociatedSiteForm(EntryForm):
             self.fields[name].widget = organisation_chooser.widget_class()
 
 
-class AssociatedSiteCreateView(CreateEntryView):
-    def get_form(self):
-        form = super().get_form()
-        form.initial["organisation"] = get_requested_facility(self.request)
-        return form
-
-
 class AssociatedSiteViewSet(EntryViewSet):
     model = AssociatedSite
-    add_view_class = AssociatedSiteCreateView
     icon = "home"
     add_label = "Ajouter un site associé"
     entry_form = AssociatedSiteForm

@@ -92,6 +92,14 @@ def test_facility_rows_are_shown_to_directory_managers_only(hospital, manager, c
     )
 
 
+def test_board_is_added_from_a_facility_that_is_known_by_its_licence_alone(manager, client):
+    clinic = create_facility("Clinique du Lac", CancerActivity.objects.first().code, finess=None)
+    url = read_actions(clinic, manager, "board")["Ajouter une RCP"]
+    client.force_login(manager)
+    assert client.get(url).context["form"].initial["organisation"] == clinic
+    assert read_actions(create_person(), manager, "board") == {}
+
+
 def test_only_a_facility_is_offered_rows_and_one_deployment(hospital, manager):
     assert list(read_actions(hospital, manager, "dcc_deployment")) == ["Suivre le déploiement"]
     assert read_actions(create_facility(finess=None), manager, "dcc_deployment") == {}

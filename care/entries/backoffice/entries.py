@@ -13,6 +13,7 @@ from care.entries.services.confirmations import (
     record_reported_confirmation,
 )
 from care.entries.status import OFFLINE_STATUS, get_entry_status, get_unpublished_reasons, open_changes
+from care.facilities.record_forms import get_requested_facility
 from care.missing_sections import get_missing_section_notice
 from care.models import Change, DirectorySettings
 from cms.backoffice.display import display_value, link_to_record, status_tag, tone_by
@@ -69,6 +70,12 @@ class CreateEntryView(EntryFormMixin, ActionView):
     @property
     def label(self):
         return self.viewset.add_label
+
+    def get_form(self):
+        form = super().get_form()
+        if facility := get_requested_facility(self.request):
+            form.initial["organisation"] = facility
+        return form
 
 
 class EditEntryView(EntryFormMixin, TransitionView):
