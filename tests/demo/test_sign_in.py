@@ -37,6 +37,19 @@ def test_password_of_the_demonstration_opens_no_account_of_a_real_site(settings,
 
 
 @pytest.mark.django_db
+@pytest.mark.parametrize("is_demo", [True, False])
+def test_only_the_demonstration_tells_its_password_when_it_asks_for_it_again(client, settings, is_demo):
+    settings.DEMO = is_demo
+    user = UserFactory()
+    user.set_password(DEMO_PASSWORD)
+    user.save()
+    client.force_login(user)
+    html = client.get("/compte/reauthenticate/").text
+    assert "Confirmez votre identité" in html
+    assert (DEMO_PASSWORD in html) == is_demo
+
+
+@pytest.mark.django_db
 def test_only_a_verified_address_marks_the_data_of_the_demonstration():
     """A stranger can sign up with an address of that domain, but cannot verify it."""
     user = UserFactory(email="medecin@demo.invalid")
