@@ -125,6 +125,9 @@ class Invoices(LedgerInvolvement[Invoice]):
         if not reading.is_person:
             for body, part in ledger.get_absorbed_accounts(record).items():
                 items.append(link_to_statement(describe_absorbed(body, part), body))
+            if record.parent_id:
+                entity = link_to_record(record.parent, "entité juridique")
+                items.append(format_html("Pour ce site seul : voir aussi son {}", entity))
         return items
 
 

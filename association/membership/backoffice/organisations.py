@@ -45,6 +45,8 @@ if TYPE_CHECKING:
 
 
 STATUS_LABELS = dict(Status.choices)
+#: Under the name of a hospital, « Actif » or « Suspendu » alone would read as the state of its activity.
+STANDINGS = {Status.ACTIVE: "Adhérent", Status.SUSPENDED: "Adhésion suspendue"}
 
 
 def get_membership_status_label(organisation: Organisation) -> str:
@@ -77,7 +79,7 @@ class MemberOrganisationInspectView(NoteBoxMixin, OrganisationInspectView):
     def get_standing(self) -> list[object]:
         if self.memberships:
             latest = self.memberships[0]
-            return [latest.get_status_display(), latest.college_name]
+            return [STANDINGS.get(latest.status, latest.get_status_display()), latest.college_name]
         if self.object.parent_id:
             return super().get_standing()
         return ["Non adhérent", *super().get_standing()]

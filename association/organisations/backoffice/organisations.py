@@ -243,7 +243,7 @@ class OrganisationInspectView(StoryMixin, RecordInspectView):
     def get_standing(self) -> list[object]:
         """Return what the summary says before the town."""
         parent = self.object.parent
-        return [format_html("Site de « {} »", link_to_record(parent)) if parent else self.object.type]
+        return [format_html("Site de « {} »", link_to_record(parent)) if parent else self.object.type]
 
     def get_notices(self):
         organisation = self.object

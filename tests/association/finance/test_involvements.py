@@ -50,6 +50,12 @@ def test_each_role_reads_what_is_owed_in_its_own_part_of_the_ledger(create_staff
     assert counts == [5, 2, 1, 0]
 
 
+def test_site_does_not_read_as_if_its_legal_entity_owed_nothing(create_staff_user):
+    site = factories.OrganisationFactory(kind="site", parent=factories.OrganisationFactory())
+    items = read_line(site, create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR), Line.OWED)
+    assert items == ["Rien · Relevé de compte", "Pour ce site seul : voir aussi son entité juridique"]
+
+
 def test_due_is_told_once_whether_or_not_it_is_called(create_staff_user):
     membership = create_membership()
     call = create_due(membership, 900, year=2020, call={}).invoice
