@@ -7,7 +7,7 @@ from datetime import date, datetime
 from html import unescape
 
 from django.utils import timezone
-from django.utils.html import conditional_escape, strip_tags
+from django.utils.html import conditional_escape, format_html, strip_tags
 
 from association.involvements.registry import Involvement, Reading, Topic, get_all_involvements
 from association.people.models import Person, User
@@ -82,6 +82,9 @@ def _describe(involvement: Involvement, reading: Reading, days: dict) -> list[Fa
     """Return the sentences without their links and details, which are written for staff."""
     facts = []
     for row in involvement.prepare(involvement.get_rows().filter(pk__in=days), reading):
-        markup = conditional_escape(involvement.describe(row, reading).text)
+        sentence = involvement.describe(row, reading)
+        markup = conditional_escape(sentence.text)
+        if sentence.status:  # Without it, an absence or a cancellation would read as a presence.
+            markup = format_html("{} ({})", markup, sentence.status)
         facts.append(Fact(unescape(strip_tags(markup)), days[row.pk]))
     return sorted(facts, key=lambda fact: fact.day or date.min, reverse=True)

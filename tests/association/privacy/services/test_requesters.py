@@ -22,6 +22,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.core.modules import Module
+from tests.association.governance import row_factories as governance
 from tests.association.people.services.helpers import create_staff
 from tests.association.privacy.services.erasure_helpers import EMAIL, MENTION, NAME, POLICIES, REDACTED
 from tests.association.privacy.services.factories import assert_deleted, assert_stored, create_row
@@ -211,6 +212,16 @@ def test_part_in_the_network_is_told_although_its_module_is_off(person, monkeypa
 
     assert "Sein & ovaire" in part.facts[0].text
     assert "<" not in part.facts[0].text
+
+
+def test_participation_tells_an_absence_as_such():
+    person = create_row("people.Person")
+    sitting = governance.create_meeting(governance.create_body(), -10, "closed")
+    create_row("governance.Participant", meeting=sitting, person=person)
+
+    (part,) = get_participation(person, create_row("people.User", is_superuser=True)).past
+
+    assert part.facts[0].text.endswith("(Absence)")
 
 
 def test_erasure_of_an_assistant_spares_the_shared_mailbox_and_her_namesake(officer):
