@@ -62,7 +62,7 @@ def format_child_row(child: Model) -> str:
         if value is True:
             parts.append(str(field.verbose_name))
         elif value not in (None, "", False):
-            parts.append(str(value))
+            parts.append(str(dict(field.flatchoices).get(value, value) if field.choices else value))
     return ", ".join(parts)
 
 
