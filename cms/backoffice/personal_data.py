@@ -10,6 +10,7 @@ from django.db.models import Model, Q, QuerySet
 from django.tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
+from cms.backoffice.log_formatting import describe_action
 from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.core import merged_records
 from cms.core.errors import BusinessRuleError
@@ -212,7 +213,7 @@ declare_table(
     export_columns={
         "Date": "timestamp",
         "Fiche": "label",
-        "Action": "action",
+        "Action": describe_action,
         "Champs": lambda entry: (entry.data or {}).get("fields", []),
         "Valeurs": lambda entry: entry.values or {},
     },

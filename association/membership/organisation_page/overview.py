@@ -56,8 +56,10 @@ class OverviewMixin(ViewBase):
         context: dict[str, Any] = {"access": self.access, "account": None, "statement": None}
         if self.shows_invoices:
             context["account"] = self.get_account()
-        # The form of corrections takes the whole page.
-        if self.access.sees_training and self.statement_years and not kwargs.get("correcting"):
+        # The form of corrections takes the whole page. A yearly confirmation is not about the statement.
+        is_folded = kwargs.get("awaited_confirmation") and "annee" not in self.request.GET
+        is_shown = self.access.sees_training and not kwargs.get("correcting") and not is_folded
+        if is_shown and self.statement_years:
             statement = self.get_statement()
             context["statement"] = statement
             context["years"] = self.statement_years
