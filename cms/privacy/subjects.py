@@ -21,6 +21,8 @@ class Subject:
         was_staff: Whether the signed-in account has, or once had, a staff role.
         added_rows: The (model label, primary key) of rows that are theirs although no identifier finds them.
         spared_rows: The same for rows that an identifier finds, but that are somebody else's.
+        shared_emails: The addresses that `emails` omits. An erasure removes them only from `claimed_rows`.
+        claimed_rows: The added rows in which staff have said that a shared address is theirs.
         is_limited_to_rows: The identifiers may be somebody else's too, so an erasure changes only the rows
             that it has selected.
         is_purge: Nobody asked for the erasure under way. `erase_subject()` sets it.
@@ -37,5 +39,7 @@ class Subject:
     was_staff: bool = False
     added_rows: frozenset[tuple[str, object]] = frozenset()
     spared_rows: frozenset[tuple[str, object]] = frozenset()
+    shared_emails: tuple[str, ...] = ()
+    claimed_rows: frozenset[tuple[str, object]] = frozenset()
     is_limited_to_rows: bool = False
     is_purge: bool = False

@@ -121,9 +121,12 @@ def _erase_rows(subject: Subject) -> dict[str, list]:
     keys_by_policy = [
         (policy, list(policy.get_rows(subject).values_list("pk", flat=True))) for policy in policies
     ]
+    claimant = replace(subject, emails=(*subject.emails, *subject.shared_emails), is_limited_to_rows=True)
     outcome = {}
     for policy, keys in keys_by_policy:
-        policy.erase_rows(policy.table.filter(pk__in=keys), subject)
+        if claimed := {key for key in keys if (policy.model, key) in subject.claimed_rows}:
+            policy.erase_rows(policy.table.filter(pk__in=claimed), claimant)
+        policy.erase_rows(policy.table.filter(pk__in=set(keys) - claimed), subject)
         if keys:
             outcome[policy.model] = [Erasure(policy.erasure).value, len(keys)]
     return outcome

@@ -17,9 +17,12 @@ from cms.privacy.table_policies import Erasure, TablePolicy, get_table_policies
 
 @dataclass(frozen=True)
 class _Choice:
+    """One row. `claims_address` says that to tick it is to erase a doubtful address from it too."""
+
     policy: TablePolicy
     pk: object
     doubt: str
+    claims_address: bool
 
     @property
     def reference(self) -> str:
@@ -76,6 +79,8 @@ class ErasureChoices:
             emails=tuple(sorted(emails)),
             added_rows=requester.subject.added_rows | {choice.row for choice in erased},
             spared_rows=frozenset(choice.row for choice in spared),
+            shared_emails=tuple(sorted(set(requester.doubtful_emails) - emails)),
+            claimed_rows=frozenset(choice.row for choice in erased if choice.claims_address),
             is_limited_to_rows=spares_own_identifier or not requester.has_record,
         )
 
@@ -101,12 +106,17 @@ class ErasureChoices:
         stranger_rows = {found.row for found in requester.strangers}
         namesake_rows = {found.row for found in requester.namesake_occurrences}
         by_own_address = find_keys(policy, replace(subject, names=()))
-        by_name = find_keys(policy, subject) if requester.doubtful_emails else keys
+        by_name = keys
+        sent_to_doubtful = set()
+        if requester.doubtful_emails:
+            by_name = find_keys(policy, replace(subject, added_rows=frozenset()))
+            addressed = policy.get_subject_filter(Subject(emails=requester.doubtful_emails))
+            sent_to_doubtful = set(policy.table.filter(addressed).values_list("pk", flat=True))
         # Anybody can type any name in a form, even « Centre Hospitalier ».
         is_name_doubtful = bool(requester.namesake_ids) or not requester.has_record
         for pk in sorted(keys):
             row = policy.model, pk
-            if row in own_rows:
+            if row in own_rows and (pk in by_name or row not in stranger_rows):
                 doubt = ""
             elif row in stranger_rows:
                 doubt = review.OTHER_NAME_DOUBT
@@ -118,7 +128,8 @@ class ErasureChoices:
                 doubt = review.NAMESAKE_DOUBT
             else:
                 doubt = ""
-            yield _Choice(policy, pk, doubt)
+            is_by_doubtful = pk not in by_name or (bool(doubt) and pk in sent_to_doubtful)
+            yield _Choice(policy, pk, doubt, is_by_doubtful and policy.erasure == Erasure.ANONYMISE)
 
     def _describe(self, choice: _Choice, values: dict, passage: dict) -> dict:
         """Return the short values of a row that names somebody or was sent to them, or else its passage."""

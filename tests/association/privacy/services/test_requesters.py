@@ -36,6 +36,7 @@ TABLES = (
     "organisations.Organisation", "organisations.OrganisationContact", "membership.Application",
     "audiences.Contact", "registration.SignUpRequest", "wagtailforms.FormSubmission", "outbox.Message",
     "governance.Elector", "outbox.Attachment", "correspondence.Correspondence", "governance.Answer",
+    "membership.SigningLink", "billing.Fee", "observatory.EditionDelivery", "sending.Delivery",
 )  # fmt: skip
 
 
@@ -251,6 +252,43 @@ def test_ticked_text_loses_her_name_but_not_the_shared_address(officer):
     erase(officer, {get_reference(own), get_reference(hospital)}, identity=ASSISTANT)
 
     assert_stored(hospital, email=MAILBOX, notes=REDACTED)
+
+
+@pytest.mark.parametrize(
+    ("label", "field", "values", "erased"),
+    [
+        ("membership.SigningLink", "email", {}, "efface@effacement.invalid"),
+        ("billing.Fee", "billing_email", {}, ""),
+        ("sending.Delivery", "address", {}, ""),
+        ("organisations.Organisation", "notes", {}, "[effacé]"),
+        ("observatory.EditionDelivery", "address", {"name": "Léa Durand"}, ""),
+    ],
+)
+def test_ticked_row_loses_the_shared_address_and_again_at_a_restore(officer, label, field, values, erased):
+    own = create_contact("Léa Durand", MAILBOX)
+    ticked, spared = [create_row(label, **{field: MAILBOX}, **values) for _ in range(2)]
+    create_message(MAILBOX)
+    with transaction.atomic():
+        erase(officer, {get_reference(own), get_reference(ticked)}, identity=ASSISTANT)
+        assert_stored(ticked, **{field: erased})
+        former = SimpleNamespace(data=carry_over.read_erasures())
+        transaction.set_rollback(True)
+
+    assert carry_over.repeat_erasures(former) == []
+
+    assert_stored(ticked, **{field: erased})
+    assert_stored(spared, **{field: MAILBOX})
+
+
+def test_erasure_of_a_bare_address_spares_by_default_a_row_that_also_names_its_reader(officer):
+    contact = {"contact_first_name": "Marc", "contact_last_name": "Roux", "contact_email": MAILBOX}
+    application = create_row("membership.Application", **contact, billing_email=MAILBOX)
+    fee = create_row("billing.Fee", billing_email=MAILBOX)
+
+    erasure.erase_person(subject=ErasureChoices(Requester(identity=Identity("", MAILBOX))).get_subject())
+
+    assert_stored(fee, billing_email="")
+    assert_stored(application, **contact)
 
 
 def test_address_without_her_name_goes_from_the_answer_that_announces_her(officer):
