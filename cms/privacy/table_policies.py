@@ -109,6 +109,7 @@ class TablePolicy:
         reviewed_columns: The labels in `export_columns` whose value somebody else, such as a successor, may
             have written. They are in the export that staff check and send, but not in the self-service
             export.
+        confidential_filter: The rows that not every colleague may read. An extract warns staff of them.
         is_confidential: Few people may read the table, one record at a time, so « Tout exporter » omits it.
         is_history: The table keeps texts as they were before a correction, so « Effacer des historiques »
             applies the erasure to it.
@@ -139,6 +140,7 @@ class TablePolicy:
     outlives_purge: bool = False
     is_staff_work: bool = False
     reviewed_columns: tuple[str, ...] = ()
+    confidential_filter: Q | None = None
     is_confidential: bool = False
     is_history: bool = False
 

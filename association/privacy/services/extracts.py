@@ -33,6 +33,7 @@ from cms.privacy.table_policies import TablePolicy, get_table_policies
 READING_REASON = "Réponse à votre demande d’accès à vos données"
 MENTION_DOUBT = "Ce texte parle peut-être aussi d’autres personnes."
 OTHER_AUTHOR_DOUBT = "Quelqu’un d’autre a pu l’écrire ou le recevoir."
+CONFIDENTIAL_DOUBT = "Confidentiel : à relire avant de le remettre."
 MAX_NAMES_IN_DOUBT = 3
 
 
@@ -52,6 +53,7 @@ class Extract:
         emails = tuple(sorted({*former.emails, *requester.addresses}))
         self._widest = replace(former, emails=emails, was_staff=was_staff)
         self._rows: dict[str, list[dict]] = defaultdict(list)
+        self._confidential_rows: set[tuple[str, object]] = set()
         self.candidates: list[Candidate] = []
         former_accounts = get_linked_subjects(subject)[1:]
         for policy in self._policies:
@@ -89,6 +91,9 @@ class Extract:
         if not rows:
             return
         rows = review.hide_links(rows)
+        if policy.confidential_filter:
+            confidential = policy.table.filter(policy.confidential_filter, pk__in=rows)
+            self._confidential_rows |= {(policy.model, pk) for pk in confidential.values_list("pk", flat=True)}
         is_handled = policy.is_handled_by(self._subject)
         user_id = None if is_handled else self._subject.user_id
         owner = replace(self._subject, include_mentions=False, user_id=user_id, added_rows=frozenset())
@@ -140,6 +145,8 @@ class Extract:
                 self._add(policy, pk, values, MENTION_DOUBT)
 
     def _add(self, policy: TablePolicy, pk: object, values: dict, doubt: str = "") -> None:
+        if (policy.model, pk) in self._confidential_rows:
+            doubt = f"{CONFIDENTIAL_DOUBT} {doubt}".strip()
         if names := self._find_other_names(values):
             doubt = f"{doubt} Cite aussi {format_list(names[:MAX_NAMES_IN_DOUBT])}.".strip()
         editable = tuple(label for label, value in values.items() if _is_editable(policy, label, value))

@@ -6,6 +6,7 @@ import pytest
 from django.db import transaction
 from django.urls import reverse
 
+from association.correspondence.access import CONFIDENTIAL_PERMISSIONS
 from association.governance.models import AgendaItem
 from association.organisations.models import OrganisationContact
 from association.people.models import DeclarationAccess, User
@@ -120,6 +121,20 @@ def test_note_that_names_somebody_else_waits_for_staff(officer, person):
 
     assert "conflit" not in read(extract)
     assert [row.doubt for row in extract.candidates] == ["Cite aussi Paul Roux."]
+
+
+def test_confidential_note_says_so_and_waits_for_staff(officer, person):
+    for text, permission in (("Litige.", CONFIDENTIAL_PERMISSIONS[0]), ("Préfère le matin.", "")):
+        row = create_row("correspondence.Correspondence", kind="note", note=text, read_permission=permission)
+        row.people.add(person)
+
+    extract = open_extract(requester=Requester(person, person.user), by=officer)
+
+    assert "Litige" not in read(extract)
+    assert {row.values["Texte"]: row.doubt for row in extract.candidates} == {
+        "Litige.": extracts.CONFIDENTIAL_DOUBT,
+        "Préfère le matin.": "",
+    }
 
 
 def test_email_that_a_stranger_sent_about_her_waits_for_staff(officer, person):
