@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from association.correspondence.access import CONFIDENTIAL_PERMISSIONS
 from association.correspondence.models import Correspondence
 from association.correspondence.rules import split_sender
 from cms.privacy.mentions import REDACTED_PLACEHOLDER, Mentions
@@ -83,7 +82,7 @@ declare_table(
         "Texte": lambda row: row.plain_text,
     },
     reviewed_columns=("Objet", "Expéditeur", "Texte"),
-    confidential_filter=Q(kind__in=Correspondence.FILED_KINDS, read_permission__in=CONFIDENTIAL_PERMISSIONS),
+    is_row_confidential=lambda row: row.is_confidential,
     identities=(IdentityColumns("sender", parse=split_sender),),
     erase=erase_correspondence,
 )

@@ -12,6 +12,8 @@ import logging
 import re
 from bisect import bisect
 from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from functools import lru_cache
 from itertools import accumulate
 from typing import TYPE_CHECKING, Any
@@ -54,6 +56,22 @@ MAX_LAST_NAME_PARTS = 4
 FIELD_NAME_PATTERN = re.compile("[a-z_]+")
 SURROGATE_PATTERN = re.compile("[\ud800-\udfff]")
 
+_searches: ContextVar[dict[tuple, list] | None] = ContextVar("mention_searches", default=None)
+
+
+@contextmanager
+def remember_searches() -> Iterator[None]:
+    """Search a whole table only once for the same person, in a block that writes nothing.
+
+    The logs and the imports find their rows through those of other tables, and so repeat their searches.
+    """
+    searches = _searches.get()
+    token = _searches.set({} if searches is None else searches)
+    try:
+        yield
+    finally:
+        _searches.reset(token)
+
 
 class Mentions:
     """A matcher for the mentions of one person. An empty subject matches nothing.
@@ -69,6 +87,14 @@ class Mentions:
             raw_names += _split_compound_names(subject.names)
         names = [tuple(split_words(part) for part in name) for name in raw_names]
         self.is_bounded = subject.is_self_service
+        self._identity = (
+            *raw_names,
+            *subject.emails,
+            subject.rpps,
+            *subject.phones,
+            is_search_only,
+            self.is_bounded,
+        )
         self.names = [(first, last) for first, last in names if last and (first or is_search_only)]
         exact = [fold_characters(text) for text in (*subject.emails, subject.rpps, *subject.phones) if text]
         self.addresses = {canonical_email(address) for address in subject.emails}
@@ -157,6 +183,15 @@ class Mentions:
         """Return the rows whose columns mention the person. SQL finds candidates and Python checks them."""
         if self.pattern is None:
             return queryset.none()
+        searches = _searches.get()
+        if searches is None or queryset.query.has_filters():
+            searches = {}
+        key = queryset.model, columns, match_split_names, self._identity
+        if key not in searches:
+            searches[key] = self._search(queryset, columns, match_split_names)
+        return queryset.filter(pk__in=searches[key])
+
+    def _search(self, queryset: QuerySet, columns: tuple[str, ...], match_split_names: bool) -> list:
         candidates = (
             queryset.filter(self.get_candidate_filter(columns)).order_by().values_list("pk", *columns)
         )
@@ -167,7 +202,7 @@ class Mentions:
                 pks.append(pk)
             if self.is_bounded and (searched := searched + len(str(values))) > MAX_SEARCHED_CHARACTERS:
                 break
-        return queryset.filter(pk__in=pks)
+        return pks
 
     def get_candidate_filter(self, columns: Iterable[str]) -> Q:
         """Return a broad filter for the rows in which a column contains a fragment of a mention."""

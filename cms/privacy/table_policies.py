@@ -94,6 +94,7 @@ class TablePolicy:
         export_columns: The export of a row, as {label: lookup, or function of the row}. It defaults to every
             field that is not in `hidden`.
         related: The relations that the functions of `export_columns` read, for `select_related()`.
+        related_texts: The long texts of those relations that they read. The others are not loaded.
         many_to_many: The many-to-many fields to add to the export.
         anonymous_values: The {field: value} updates that anonymise a row.
         erase: A function `erase(rows, subject)` that replaces the default erasure.
@@ -109,7 +110,7 @@ class TablePolicy:
         reviewed_columns: The labels in `export_columns` whose value somebody else, such as a successor, may
             have written. They are in the export that staff check and send, but not in the self-service
             export.
-        confidential_filter: The rows that not every colleague may read. An extract warns staff of them.
+        is_row_confidential: A function of a row that not every colleague may read. An extract marks it.
         is_confidential: Few people may read the table, one record at a time, so « Tout exporter » omits it.
         is_history: The table keeps texts as they were before a correction, so « Effacer des historiques »
             applies the erasure to it.
@@ -131,6 +132,7 @@ class TablePolicy:
     export_columns: dict = field(default_factory=dict)
     hidden: tuple[str, ...] = ()
     related: tuple[str, ...] = ()
+    related_texts: tuple[str, ...] = ()
     many_to_many: tuple[str, ...] = ()
     anonymous_values: dict = field(default_factory=dict)
     erase: Callable[[QuerySet, Subject], object] | None = None
@@ -140,7 +142,7 @@ class TablePolicy:
     outlives_purge: bool = False
     is_staff_work: bool = False
     reviewed_columns: tuple[str, ...] = ()
-    confidential_filter: Q | None = None
+    is_row_confidential: Callable[[Any], bool] | None = None
     is_confidential: bool = False
     is_history: bool = False
 

@@ -98,6 +98,7 @@ declare_table(
         "Élu": "elected",
     },
     related=("resolution__item",),
+    related_texts=("resolution__text",),
 )
 declare_table(
     "governance.Elector",
@@ -106,6 +107,7 @@ declare_table(
     person=("participant__person", "caster__person", "presence__person"),
     rows=get_subject_electors,
     related=("ballot__resolution__item",),
+    related_texts=("ballot__resolution__text",),
     export_columns={
         "Vote": lambda row: get_resolution_label(row.ballot),
         "A voté": "voted",
@@ -119,6 +121,7 @@ declare_table(
     **ARCHIVE_OPTIONS,
     person=("participant__person", "voter"),
     related=("resolution__item",),
+    related_texts=("resolution__text",),
     export_columns={"Vote": get_resolution_label, "Voté le": "cast_at"},
 )
 declare_table(
@@ -153,6 +156,7 @@ declare_table(
     account=("opened_by",),
     export_columns={"Vote": get_resolution_label, "Ouvert le": "opened_at", "Résultat": "outcome"},
     related=("resolution__item",),
+    related_texts=("resolution__text",),
 )
 declare_table(
     "governance.RegisterEntry",

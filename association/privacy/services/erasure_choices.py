@@ -10,7 +10,7 @@ from association.privacy.models import ErasureRequest
 from association.privacy.services import export, review
 from association.privacy.services.requesters import Requester
 from association.privacy.services.review import Candidate, find_keys
-from cms.privacy.mentions import Mentions
+from cms.privacy.mentions import Mentions, remember_searches
 from cms.privacy.subjects import Subject
 from cms.privacy.table_policies import Erasure, TablePolicy, get_table_policies
 
@@ -41,6 +41,7 @@ class ErasureChoices:
         self._widest = replace(requester.subject, emails=requester.addresses)
 
     @cached_property
+    @remember_searches()
     def candidates(self) -> list[Candidate]:
         """The rows to decide on, with enough of each to recognise it."""
         candidates = []
@@ -85,6 +86,7 @@ class ErasureChoices:
         )
 
     @cached_property
+    @remember_searches()
     def _choices(self) -> list[_Choice]:
         return [
             choice

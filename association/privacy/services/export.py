@@ -20,6 +20,7 @@ from django.utils.text import capfirst
 from association.people.models import Person, User
 from association.privacy.services.subjects import get_linked_subjects
 from cms.core.dated import is_exclusive_end
+from cms.privacy.mentions import remember_searches
 from cms.privacy.table_policies import Erasure, TablePolicy, get_table_policies
 
 if TYPE_CHECKING:
@@ -101,7 +102,7 @@ def read_rows(policy: TablePolicy, subject: Subject) -> tuple[list[tuple[object,
     # Related records are only named, so their long texts are deferred. Otherwise thousands of decisions could
     # each load the minutes of their meeting.
     related_texts = set(_iter_text_field_paths(policy.model_class, related))
-    unused_texts = related_texts - set(columns.values())
+    unused_texts = related_texts - {*columns.values(), *policy.related_texts}
     rows = rows.defer(*unused_texts)
     return _read_columns(rows, columns, bounded=subject.is_self_service)
 
@@ -124,6 +125,7 @@ def _read_columns(rows: QuerySet, columns: dict, bounded: bool) -> tuple[list[tu
     return exported_rows, False
 
 
+@remember_searches()
 def count_rows_by_table(subject: Subject) -> list[tuple[TablePolicy, int]]:
     """Return (policy, number of rows) for each table that holds data about the subject."""
     subjects = get_linked_subjects(subject)

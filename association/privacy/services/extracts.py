@@ -26,7 +26,7 @@ from association.privacy.services.subjects import get_linked_subjects
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.french import format_list
-from cms.privacy.mentions import Mentions, iter_strings, split_words
+from cms.privacy.mentions import Mentions, iter_strings, remember_searches, split_words
 from cms.privacy.subjects import Subject
 from cms.privacy.table_policies import TablePolicy, get_table_policies
 
@@ -44,6 +44,7 @@ class Extract:
         candidates: The rows that staff decide on.
     """
 
+    @remember_searches()
     def __init__(self, requester: Requester) -> None:
         self.requester = requester
         subject = requester.subject
@@ -91,9 +92,7 @@ class Extract:
         if not rows:
             return
         rows = review.hide_links(rows)
-        if policy.confidential_filter:
-            confidential = policy.table.filter(policy.confidential_filter, pk__in=rows)
-            self._confidential_rows |= {(policy.model, pk) for pk in confidential.values_list("pk", flat=True)}
+        self._confidential_rows |= _find_confidential_rows(policy, rows)
         is_handled = policy.is_handled_by(self._subject)
         user_id = None if is_handled else self._subject.user_id
         owner = replace(self._subject, include_mentions=False, user_id=user_id, added_rows=frozenset())
@@ -200,6 +199,13 @@ def _get_rank(policy: TablePolicy) -> int:
     if policy.is_history:
         return 3
     return 1 if policy.person or policy.identities else 2
+
+
+def _find_confidential_rows(policy: TablePolicy, keys: Collection[object]) -> set[tuple[str, object]]:
+    if policy.is_row_confidential is None:
+        return set()
+    rows = policy.table.filter(pk__in=keys).iterator()
+    return {(policy.model, row.pk) for row in rows if policy.is_row_confidential(row)}
 
 
 def _group_by_row(policy: TablePolicy, occurrences: list[Occurrence]) -> dict[object, list[Occurrence]]:
