@@ -21,6 +21,7 @@ from association.governance.models import (
     Participant,
 )
 from association.governance.prefecture.changes import get_officer_mandates
+from association.involvements.year import ISSUED_STATEMENT_NOTICE
 from cms.core.dated import ends_after_q, today
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
@@ -98,6 +99,7 @@ declare_table(
     "governance.Mandate",
     "Mandats dans les instances : siège, dates, décision",
     **ARCHIVE_RETENTION_POLICY,
+    reason=ISSUED_STATEMENT_NOTICE,
     person=("person",),
     active_filter=active_until("end_on"),
     export_columns={

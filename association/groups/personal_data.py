@@ -19,6 +19,7 @@ from association.groups.models import (
     JoinRequest,
     WorkingGroup,
 )
+from association.involvements.year import ISSUED_STATEMENT_NOTICE
 from cms.backoffice.soft_deletion import declare_soft_deletable
 from cms.core.dated import ends_after_q, today
 from cms.privacy.mentions import Mentions
@@ -70,6 +71,7 @@ declare_table(
     purpose=PROCESSING_PURPOSE,
     retention="Aussi longtemps que les chiffres du groupe, sans le nom après l’effacement",
     erasure=Erasure.ANONYMISE,
+    reason=ISSUED_STATEMENT_NOTICE,
     person=("person",),
     active_filter=active_until("end_on"),
     erase=end_roles,

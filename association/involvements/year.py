@@ -17,6 +17,11 @@ from cms.core.french import french_date
 
 #: A text, or a list of names that a printed page may shorten.
 type Cell = str | list[str]
+#: The `reason` of each table whose people a statement names, which the preview of an erasure shows.
+ISSUED_STATEMENT_NOTICE = (
+    "Un relevé « Votre année avec le réseau » déjà émis pour une organisation peut citer le nom : "
+    "il fait preuve, et reste tel quel cinq ans."
+)
 ERASED_COVERAGE = "Une personne dont la fiche est effacée n’est pas nommée."
 
 

@@ -5,6 +5,7 @@ from datetime import datetime
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
+from association.involvements.year import ISSUED_STATEMENT_NOTICE
 from association.people.models import Person
 from association.privacy.services.former_contacts import erase_former_contacts, get_former_contacts
 from cms.backoffice.personal_data import find_expired_batches, purge_batches
@@ -58,6 +59,7 @@ declare_table(
     retention="Cinq ans, ou trois mois pour un événement grand public ; "
     "les aménagements et le régime alimentaire, un mois après la session",
     erasure=Erasure.ANONYMISE,
+    reason=ISSUED_STATEMENT_NOTICE,
     person=("person",),
     active_filter=lambda cutoff: active_until("session__ends_at")(cutoff) & ~Q(state__in=State.withdrawn()),
     hidden=("change_count", "needs_notification", "notified_snapshot", "reminded_at", "priority"),

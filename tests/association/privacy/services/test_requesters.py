@@ -23,6 +23,8 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.core.modules import Module
+from cms.privacy.mentions import Mentions, remember_searches
+from cms.privacy.subjects import Subject
 from tests.association.governance import row_factories as governance
 from tests.association.people.services.helpers import create_staff
 from tests.association.privacy.services.erasure_helpers import EMAIL, MENTION, NAME, POLICIES, REDACTED
@@ -109,6 +111,21 @@ def test_extract_has_her_notes_but_only_the_ticked_passages_of_other_texts(offic
     assert f"'{NAME} le remplace avec Paul.'" in read(extract, {reference})
     assert "Budget" not in read(extract, {reference})
     assert "Paul" not in read(extract, {reference}, {(reference, "Passage"): f"{NAME} le remplace."})
+
+
+def test_whole_table_is_searched_once_for_each_person_while_nothing_is_written(django_assert_num_queries):
+    hospital = create_row("organisations.Organisation", notes=MENTION)
+    table = POLICIES["organisations.Organisation"].table
+    her, other = (Mentions(Subject(names=(name,))) for name in (tuple(NAME.split()), ("Paul", "Roux")))
+
+    with remember_searches():
+        with django_assert_num_queries(1):
+            _, again = [her.rows(table, "notes") for _ in range(2)]
+        assert list(again) == [hospital]
+        assert not other.rows(table, "notes")
+    table.update(notes="")
+
+    assert not her.rows(table, "notes")
 
 
 def test_note_that_names_somebody_else_waits_for_staff(officer, person):
@@ -314,6 +331,11 @@ def test_address_without_her_name_goes_from_the_answer_that_announces_her(office
     erase(officer, identity=Identity("Léa Durand", address))
 
     assert_stored(answer, delegate_name="[effacé]", delegate_email="")
+
+
+@pytest.mark.parametrize("label", ["governance.Mandate", "groups.GroupRole", "registration.Registration"])
+def test_preview_says_that_an_issued_statement_keeps_the_name(label):
+    assert "Votre année avec le réseau" in POLICIES[label].reason
 
 
 def test_what_an_erasure_leaves_is_nobody_on_file():
