@@ -35,7 +35,7 @@ class Agreements(Involvement[Agreement]):
         is_appointment = row.kind == Agreement.Kind.APPOINTMENT
         is_contact = reading.is_person and not is_appointment
         prefix = "Contact d’une convention" if is_contact else row.get_kind_display()
-        text = format_html("{} : {}", prefix, link_to_record(row))
+        text: str = format_html("{} : {}", prefix, link_to_record(row))
         text = add_parties(text, reading, row.organisation)
         details = [describe_period(row.start_on, row.ends_on)]
         if row.person and not reading.is_person:

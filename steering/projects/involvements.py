@@ -84,7 +84,7 @@ class Partnerships(ProjectInvolvement):
     related = ("project", "organisation")
 
     def describe(self, row: Any, reading: Reading) -> Sentence:
-        text = format_html("{} : partenaire", _name_project(row.project))
+        text: str = format_html("{} : partenaire", _name_project(row.project))
         text = add_parties(text, reading, row.organisation)
         details = [row.contribution] if row.contribution else []
         return Sentence(text, details=details, status=_format_phase(row.phase))

@@ -47,7 +47,7 @@ class Candidacies(Involvement[Candidate]):
         meeting = row.resolution.item.meeting
         is_deputy = row.deputy == reading.record
         label = "Candidature à une suppléance" if is_deputy else "Candidature à une élection"
-        text = format_html("{} ({})", link_to_record(row.resolution, label), meeting.body)
+        text: str = format_html("{} ({})", link_to_record(row.resolution, label), meeting.body)
         text = add_parties(text, reading, row.person, row.organisation)
         details = [row.post_name or str(row.resolution), f"Séance du {french_date(meeting.day)}"]
         if row.deputy and not is_deputy:
@@ -97,7 +97,7 @@ class Consultations(Involvement[Participant]):
 
     def describe(self, row: Any, reading: Reading) -> Sentence:
         meeting = row.meeting
-        text = format_html("Consultation écrite : {}", describe_meeting(meeting))
+        text: str = format_html("Consultation écrite : {}", describe_meeting(meeting))
         text = add_parties(text, reading, row.person, row.organisation)
         if row.has_voted:
             status = status_tag("Vote reçu", Tone.SUCCESS)

@@ -43,7 +43,7 @@ from association.membership.models import (
 from association.membership.organisation_page.backoffice import SendPageLinkView
 from association.membership.rules.lifecycle import Status
 from association.membership.services import deletion
-from association.membership.year_statement.backoffice import FormerCertificateView, YearStatementView
+from association.membership.year_statement.backoffice import YearStatementView
 from cms.backoffice import detail_buttons
 from cms.backoffice.display import StatusColumn, tone_by
 from cms.backoffice.filters import get_as_of_date
@@ -210,7 +210,6 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
         ("accueillir/<int:pk>/", WelcomeView, "welcome"),
         ("annee/<int:pk>/", YearStatementView, "year"),
-        ("attestation/", FormerCertificateView, "certificate"),
         ("lien/<int:pk>/", SendPageLinkView, "page_link"),
     ]
     form_fields = []

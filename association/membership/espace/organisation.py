@@ -5,9 +5,8 @@ from __future__ import annotations
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
-from django.urls import reverse
 from django.utils.functional import cached_property
-from django.views.generic import RedirectView, TemplateView, View
+from django.views.generic import TemplateView, View
 
 from association.membership.confirmations.proposal_fields import (
     format_proposal_value,
@@ -153,13 +152,6 @@ class SignatureProofView(PersonalAreaMixin, View):
         return generated_file_response(
             read_document(SIGNATURE_PROOF, online), f"preuve-{online.reference}.pdf"
         )
-
-
-class FormerCertificateView(OrganisationPage, RedirectView):
-    """A redirect to the yearly statement, which has replaced the membership certificate."""
-
-    def get_redirect_url(self, pk: int) -> str:
-        return reverse("espace_organisation_detail", args=[self.organisation.pk], fragment="annee")
 
 
 class OrganisationPeopleView(OrganisationPage, TemplateView):

@@ -13,8 +13,6 @@ urlpatterns = [
         organisation.OrganisationPeopleView.as_view(),
         name="espace_organisation_people",
     ),
-    # The former address of the membership certificate.
-    path("<int:pk>/attestation/", organisation.FormerCertificateView.as_view()),
     path("<int:pk>/proposer/", espace.ProposeChangesView.as_view(), name="espace_propose"),
     path(
         "signatures/<int:pk>/preuve/",

@@ -11,7 +11,7 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
-from django.views.generic import TemplateView, View
+from django.views.generic import TemplateView
 from wagtail.admin import messages
 from wagtail.admin.widgets.button import Button
 
@@ -198,16 +198,3 @@ def get_statement_buttons(record: Model, user: User) -> list[Button]:
         return []
     url = reverse("membership:year", args=[record.organisation_id])
     return [Button(documents.TITLE, url=url, icon_name="doc-full", priority=10)]
-
-
-class FormerCertificateView(PermissionCheckedMixin, View):
-    """A redirect to the statements, which have replaced the membership certificate."""
-
-    model = Membership
-    permission_required = "change"
-
-    def get(self, request: HttpRequest) -> HttpResponseBase:
-        pk = parse_pk(request.GET.get("organisation"))
-        return redirect("membership:year", pk) if pk else redirect("members_year")
-
-    post = get

@@ -240,8 +240,7 @@ def test_screens_of_staff_sort_export_issue_and_guard_the_stored_files(hospital,
     grid = client.get(reverse("members_year"), {"tri": "-Membres de groupes", "annee": "x"}).text
     assert grid.index(str(other)) < grid.index(str(hospital))
     assert "Membres de groupes" in client.get(reverse("members_year"), {"export": "csv"}).getvalue().decode()
-    former_url = reverse("membership:certificate", query={"organisation": hospital.pk})
-    url = client.get(former_url).url
+    url = reverse("membership:year", args=[hospital.pk])
     assert "Nous attestons" in parse_pdf(client.post(url).content).words
     extract = hospital.issued_documents.get()
     whole = add_version(kind=YEAR_STATEMENT, record=hospital, content=b"%PDF", key=Edition(last_year).key)
@@ -258,7 +257,6 @@ def test_representative_downloads_only_that_of_their_member(hospital, client):
     urls = [reverse("espace_organisation_detail", args=[row.pk]) for row in (hospital, other)]
     assert "?releve" in client.get(urls[0]).text
     assert [client.post(f"{url}?releve").status_code for url in urls] == [200, 404]
-    assert client.post(f"{urls[0]}attestation/").url == f"{urls[0]}#annee"
 
 
 def test_switching_a_module_off_neither_opens_nor_closes_a_stored_edition(
