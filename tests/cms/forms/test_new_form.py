@@ -75,6 +75,7 @@ def test_every_form_view_merges_concurrent_edits():
         "ReadDeclarationView",
         "RequestCalendarLinkView",
         "RequestOrganisationLinkView",
+        "RequesterSearchView",
     }
 
 
