@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from django.db.models import BooleanField, ExpressionWrapper, Model, QuerySet
 from django.utils import timezone
 
+from association.involvements.presence import find_absent_codes
 from association.involvements.registry import (
     Action,
     Involvement,
@@ -143,7 +144,7 @@ class Story:
         return list(self._load(involvement, self._get_current_keys(involvement)).values())
 
     def _get_current_keys(self, involvement: Involvement) -> set[Any]:
-        if involvement.get_current_filter() is None:
+        if involvement.code in self._absent_codes or involvement.get_current_filter() is None:
             return set()
         return {dates["pk"] for dates in self._get_dates(involvement) if dates["is_current_row"]}
 
@@ -157,6 +158,10 @@ class Story:
             if dates.get("is_repeat")
         }
 
+    @cached_property
+    def _absent_codes(self) -> set[str]:
+        return find_absent_codes(self.reading)
+
     def _get_dates(self, involvement: Involvement) -> list[dict[str, Any]]:
         """Read an involvement once, and only when needed: some are neither in a line nor in the thread."""
         if involvement.code not in self._dates:
@@ -165,6 +170,8 @@ class Story:
 
     def _read_dates(self, involvement: Involvement) -> list[dict[str, Any]]:
         """Return the key and the dates of each row that the user may read, and whether it is current."""
+        if involvement.code in self._absent_codes:
+            return []
         is_current = involvement.get_current_filter()
         if is_current is None and not involvement.start:
             return []

@@ -5,7 +5,8 @@ from datetime import date, timedelta
 import pytest
 
 from association.involvements import registry
-from association.involvements.registry import Action, Involvement, Line, Sentence, Topic
+from association.involvements.presence import find_absent_codes
+from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic
 from association.involvements.story import Story
 from association.people.models import Affiliation
 from cms.backoffice.roles import Role
@@ -124,3 +125,9 @@ def test_queries_do_not_grow_with_the_record(reader):
             read_thread(organisation, reader)
         counts.append(len(captured))
     assert counts[1] == counts[2]
+
+
+def test_kind_is_absent_only_from_the_records_that_have_no_row(reader):
+    post = create_affiliation()
+    assert find_absent_codes(Reading(post.person, reader)) == set()
+    assert find_absent_codes(Reading(create_person(), reader)) == {"post"}
