@@ -132,7 +132,11 @@ class Story:
         holdings = []
         for involvement in sorted(self.involvements.values(), key=_get_topic_rank):
             keys = self._get_current_keys(involvement)
-            rows = self._select(involvement, keys)[: involvement.max_held] if keys else []
+            rows: Iterable[Model]
+            if involvement.max_held and len(keys) > involvement.max_held:
+                rows = self._select(involvement, keys)[: involvement.max_held]
+            else:
+                rows = self._load(involvement, keys).values()
             sentences = [involvement.describe(row, self.reading) for row in rows]
             actions = involvement.get_actions(self.reading)
             if sentences or actions:

@@ -12,7 +12,6 @@ from django_tasks_db.models import DBTaskResult
 
 from cms.backoffice.log_formatting import describe_action
 from cms.backoffice.soft_deletion import connect_file_cleanup
-from cms.core import merged_records
 from cms.core.errors import BusinessRuleError
 from cms.core.models import ANONYMOUS_LABEL, AuditEntry
 from cms.documents.models import IssuedDocument
@@ -79,7 +78,7 @@ def get_merged_person_pks(model: type[Model], subject: Subject) -> list[int]:
     """
     if model._meta.model_name != "person" or not subject.person_id or subject.is_self_service:
         return []
-    return merged_records.get_merged_pks(model(pk=subject.person_id))
+    return subject.merged_person_pks
 
 
 def get_personal_data_tables() -> list[tuple[TablePolicy, ContentType]]:

@@ -1,6 +1,11 @@
 """The data subject (in the GDPR sense) of an export or an erasure."""
 
 from dataclasses import dataclass
+from functools import cached_property
+
+from django.apps import apps
+
+from cms.core import merged_records
 
 
 @dataclass(frozen=True)
@@ -43,3 +48,8 @@ class Subject:
     claimed_rows: frozenset[tuple[str, object]] = frozenset()
     is_limited_to_rows: bool = False
     is_purge: bool = False
+
+    @cached_property
+    def merged_person_pks(self) -> list[int]:
+        """The primary keys of the Person records that were merged into theirs."""
+        return merged_records.get_merged_pks(apps.get_model("people.Person")(pk=self.person_id))

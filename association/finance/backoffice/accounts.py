@@ -72,9 +72,12 @@ class RecordAccountView(AccountView):
     def get_object(self, queryset: QuerySet | None = None) -> Any:
         return self.customer_model.objects.filter(pk=self.pk).first()
 
-    def get(self, request: Any, *args: Any, **kwargs: Any) -> HttpResponse:
+    def dispatch(self, request: Any, *args: Any, **kwargs: Any) -> HttpResponse:
         if not can_view_model(self.customer_model):
             raise PermissionDenied
+        return super().dispatch(request, *args, **kwargs)
+
+    def get(self, request: Any, *args: Any, **kwargs: Any) -> HttpResponse:
         if self.object is None:
             raise Http404
         return super().get(request, *args, **kwargs)

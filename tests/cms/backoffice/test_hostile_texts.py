@@ -53,9 +53,9 @@ def test_lists_details_forms_and_histories_escape_names(administrator, membershi
     for name, pk in (("organisation", organisation.pk), ("membership", membership.pk)):
         for view in ("index", "index_results"):
             assert_harmless(administrator.get(reverse(f"{name}:{view}")))
-        # The history of a membership is part of its organisation's.
-        for view in ("inspect", "history") if name == "organisation" else ("inspect",):
-            response = administrator.get(reverse(f"{name}:{view}", args=[pk]), follow=True)
+        # The history of both is in the thread of the organisation.
+        for query in ({}, {"sujet": "modifications"}):
+            response = administrator.get(reverse(f"{name}:inspect", args=[pk]), query, follow=True)
             assert_harmless(response)
             assert "&lt;img src=x" in response.text
     assert_harmless(administrator.get(reverse("organisation:edit", args=[organisation.pk])))
