@@ -49,7 +49,9 @@ class OrganisationProofView(PermissionCheckedMixin, WagtailAdminTemplateMixin, T
                 download = download_button(f"{session.course} (ZIP)", f"{url}?session={session.pk}")
                 rows.append([download, french_date(session.starts_at), session.seat_count])
         headings = ["Présences, certificats et factures", "Date", "Places facturées"]
-        section = TableSection(str(self.organisation), headings, rows, "Aucune session clôturée et facturée.")
+        section = TableSection(
+            "Justificatifs par année et par session", headings, rows, "Aucune session clôturée et facturée."
+        )
         return super().get_context_data(**kwargs) | {"section": section}
 
     def post(self, request: HttpRequest, pk: int) -> HttpResponse:
