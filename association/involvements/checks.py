@@ -8,6 +8,7 @@ from django.core.exceptions import FieldError
 from django.db.models import Field
 
 from association.involvements import registry
+from association.involvements.events import ORGANISATION_EVENTS, PERSON_EVENTS, EventKind
 from association.involvements.registry import Involvement
 from cms.core.discovery import get_added_apps
 
@@ -37,6 +38,14 @@ def check_involvements(app_configs: object, **kwargs: object) -> list[CheckMessa
             )
         )
     return errors
+
+
+def get_undeclared_events(involvement: Involvement) -> list[EventKind]:
+    """Return the events of its records of which an involvement says nothing, or two opposite things."""
+    events = set(PERSON_EVENTS if involvement.person else ())
+    events.update(ORGANISATION_EVENTS if involvement.organisation else ())
+    declared_once = involvement.outcomes.keys() ^ involvement.unaffected_by
+    return sorted(events - declared_once)
 
 
 def _iter_references() -> Iterator[Field]:

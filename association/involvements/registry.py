@@ -10,6 +10,7 @@ A declaration reads a table of its own app, and stores nothing. Each app writes 
         permissions = ("loans.view_loan",)
         person = ("borrower",)
         start = "lent_on"
+        unaffected_by = ALL_EVENTS
 
         def describe(self, row, reading):
             return Sentence(f"Prêt : {row.equipment}")
@@ -17,7 +18,7 @@ A declaration reads a table of its own app, and stores nothing. Each app writes 
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence, Set
 from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
@@ -26,6 +27,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db.models import Model, OuterRef, Q, QuerySet, TextChoices
 from django.utils.html import format_html
 
+from association.involvements.events import Change, EventKind, Outcome
 from cms.core.dated import ends_after_q, today
 from cms.core.modules import is_available
 
@@ -129,6 +131,8 @@ class Involvement[Row: Model]:
         last_date_label: The heading of its column in the list of members, if it has `get_dated_rows()`.
             Saved views know the column by these words.
         absence_label: The choice of that list's filter « Depuis un an » for the members without a row.
+        outcomes: What each event can do to a row that is held, the usual outcome first.
+        unaffected_by: The events that do nothing to it. Each event is here or in `outcomes`.
     """
 
     code: str
@@ -151,6 +155,8 @@ class Involvement[Row: Model]:
     covers: tuple[str, ...] = ()
     last_date_label = ""
     absence_label = ""
+    outcomes: Mapping[EventKind, Sequence[Outcome]] = {}
+    unaffected_by: Set[EventKind] = frozenset()
 
     def get_rows(self) -> QuerySet[Row]:
         """Return the rows of every record. Keep it light: `prepare()` adds what only sentences need."""
@@ -181,6 +187,13 @@ class Involvement[Row: Model]:
     def get_current_filter(self) -> Q | None:
         """Return the filter for the rows that are still held or still open, or None if no row lasts."""
         return ends_after_q(today(), self.end) if self.end else None
+
+    def get_held_filter(self, change: Change) -> Q | None:
+        """Return the filter for the rows that a change finds still held, or None if no row lasts."""
+        is_current = self.get_current_filter()
+        if is_current is not None and self.end:
+            return is_current & ends_after_q(change.on, self.end)
+        return is_current
 
     def get_repeat_filter(self) -> Q | None:
         """Return the filter for the rows that other involvements tell too. Only their topic shows them."""

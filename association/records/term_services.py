@@ -192,6 +192,17 @@ class TermService[TermT: Model, ParentT: Model]:
         self._log(row, self.correct_action, user, {"end_on": [ended_on, row.end_on]})
         self.after_change(row, user)
 
+    def confirm_restored(self, *, row: TermT, user: User | None = None) -> None:
+        """Check and log a term that an undo has just put back, in the transaction of that undo.
+
+        Raises:
+            BusinessRuleError: The term now breaks a rule, for example because somebody else has the role.
+        """
+        row = self._lock_and_reload(row)
+        self._validate(row, ())
+        self._log(row, self.correct_action, user, {})
+        self.after_change(row, user)
+
     def end_locked(self, row: TermT, on: date, user: User | None, **changes) -> None:
         """End a term without any check. The caller must have locked its parent.
 

@@ -62,6 +62,7 @@ INSTALLED_APPS = [
     "association.involvements.apps.InvolvementsConfig",
     "association.custom_fields.apps.CustomFieldsConfig",
     "association.merging.apps.MergingConfig",
+    "association.life_events.apps.LifeEventsConfig",
     "association.organisations.apps.OrganisationsConfig",
     "association.people.apps.PeopleConfig",
     "association.correspondence.apps.CorrespondenceConfig",

@@ -35,6 +35,7 @@ INTERNAL_APP_LABELS = {
     "full_export",
     "imports",
     "jobs",
+    "life_events",
     "merging",
     "outbox",
     "search",
