@@ -10,7 +10,6 @@ from django.db import transaction
 from django.utils import timezone
 
 from association.involvements.events import Outcome
-from association.life_events.emails import collect_messages
 from association.life_events.journal import watch_rows
 from association.life_events.models import LifeEvent, Step
 from association.life_events.plans import Item, get_reading, plan_event
@@ -18,6 +17,7 @@ from association.life_events.registry import get_event_type
 from cms.core import audit
 from cms.core.dated import check_not_future, today
 from cms.core.errors import BusinessRuleError
+from cms.mail.corrections import collect_messages
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User

@@ -13,13 +13,13 @@ from django.utils import timezone
 from association.involvements.events import Change, Outcome, Undoing
 from association.involvements.registry import get_all_involvements
 from association.life_events import services
-from association.life_events.emails import collect_messages, correct_messages
 from association.life_events.journal import restore_rows
 from association.life_events.models import LifeEvent, Step
 from association.life_events.plans import is_allowed
 from association.life_events.registry import get_event_type
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.mail.corrections import collect_messages, correct_messages
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User

@@ -4,3 +4,4 @@ from cms.mail import kinds
 
 kinds.register("outbox.other", "Autre e-mail")
 kinds.register("outbox.invitation_reply", "Réponse à une invitation, transmise à l’organisateur")
+kinds.register("outbox.correction", "Rectificatif")

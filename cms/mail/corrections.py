@@ -1,4 +1,4 @@
-"""The e-mails that an outcome queues, and their correction when it is taken back."""
+"""The e-mails that an act queues, and their correction when the act is taken back."""
 
 from __future__ import annotations
 
@@ -50,9 +50,9 @@ def correct_messages(message_ids: Collection[int], *, told: Collection[str], use
     for (recipient, address), sent in by_reader.items():
         if address and address not in told:
             queue_email(
-                kind="life_events.correction",
+                kind="outbox.correction",
                 to=address,
-                template="association/life_events/emails/correction.html",
+                template="cms/mail/emails/correction.html",
                 context={"sent": sent},
                 recipient=recipient,
             )
