@@ -1,11 +1,27 @@
-"""How a loan shows on the record of its borrower."""
+"""How a loan shows on the record of its borrower, and what happens to it when they leave."""
+
+from typing import Any
 
 from django.db.models import Q
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.involvements.events import DEPARTURES, PERSON_EVENTS, Change, Outcome
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
 from loans.models import Loan
+
+
+class Recall(Outcome[Loan]):
+    code = "recall"
+    label = "À rendre à son départ"
+    is_dated = True
+
+    def is_possible(self, row: Loan, change: Change) -> bool:
+        return row.due_on > change.on
+
+    def apply(self, row: Loan, change: Change, user: Any) -> None:
+        row.due_on = change.on
+        row.save()
 
 
 @register
@@ -17,6 +33,8 @@ class Loans(Involvement[Loan]):
     person = ("borrower",)
     start = "due_on"
     line = Line.OPEN
+    outcomes = dict.fromkeys(DEPARTURES, (Recall(),))
+    unaffected_by = PERSON_EVENTS - DEPARTURES
 
     def get_current_filter(self) -> Q:
         """Match every loan, since one is deleted when the equipment comes back."""
