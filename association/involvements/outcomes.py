@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING, Any
 from django.db.models import QuerySet
 
 from association.involvements.events import Change, Outcome, Undoing
+from cms.core import audit
+from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -81,3 +83,78 @@ class PassTerm(TermOutcome):
         self.terms.end_all(pk=row.pk, on=change.on, user=user)
         term = self.terms.designate(replace=True, user=user, **self.get_new_values(row, change))
         self.terms.after_change(term, user)
+
+
+def check_successor(change: Change) -> None:
+    """Raise BusinessRuleError if the successor is the person who leaves, or has died or left too."""
+    if change.successor == change.record:
+        raise BusinessRuleError(f"{change.record} ne peut pas se succéder : choisissez quelqu’un d’autre.")
+    change.successor.check_not_departed()
+
+
+class FieldOutcome(Outcome):
+    """The base class of the outcomes that change whom one field of the row names.
+
+    A module overrides `write()` to call its own service, and `notify()` with `get_told()` for its notice.
+
+    Args:
+        field: The name of the foreign key.
+    """
+
+    def __init__(self, field: str, *, label: str = "", permission: str = "") -> None:
+        self.field = field
+        self.label = label or self.label
+        self.permission = permission
+
+    def get_value(self, change: Change) -> Any:
+        raise NotImplementedError
+
+    def apply(self, row: Any, change: Change, user: User | None) -> None:
+        self.write(row, self.get_value(change), user)
+        self.notify(row)
+
+    def write(self, row: Any, value: Any, user: User | None) -> None:
+        """Save and log the value, as the row's own form would."""
+        changes = {self.field: [getattr(row, self.field), value]}
+        setattr(row, self.field, value)
+        stamps = [column.name for column in row._meta.concrete_fields if getattr(column, "auto_now", False)]
+        row.save(update_fields=[self.field, *stamps])
+        audit.record(row, "wagtail.edit", user=user, changes=changes)
+
+    def notify(self, row: Any) -> None:
+        """Tell whoever the row now names."""
+
+
+class PassField(FieldOutcome):
+    """The field names the successor."""
+
+    code = "pass"
+    label = "Passe à quelqu’un d’autre"
+    needs_successor = True
+
+    def get_value(self, change: Change) -> Any:
+        check_successor(change)
+        return change.successor
+
+
+class EmptyField(FieldOutcome):
+    """The field names nobody. After `PassField`, it is the usual outcome if the event has no successor."""
+
+    code = "vacate"
+    label = "Reste à pourvoir"
+
+    def get_value(self, change: Change) -> None:
+        return None
+
+
+class TransferField(FieldOutcome):
+    """The field names the absorbing organisation. The rows of a site follow that site, and are left alone."""
+
+    code = "transfer"
+    label = "Passe à l’organisation qui l’absorbe"
+
+    def is_possible(self, row: Any, change: Change) -> bool:
+        return bool(getattr(row, f"{self.field}_id") == change.record.pk)
+
+    def get_value(self, change: Change) -> Any:
+        return change.new_organisation
