@@ -3,12 +3,12 @@
 from dataclasses import dataclass, field
 
 from association.meetings.models import BaseMeeting
-from association.meetings.schedule import format_meeting_place, format_meeting_time
+from association.meetings.schedule import Slot, format_meeting_place, format_meeting_time
 from cms.core.absolute_urls import get_original_host
 from cms.core.french import french_date
 from cms.mail.calendar import CalendarEvent, CalendarUser
 from cms.mail.counts import describe_email_count
-from cms.mail.invitations import get_network_organiser
+from cms.mail.invitations import get_announced_times, get_network_organiser
 
 
 def get_email_context(meeting: BaseMeeting) -> dict:
@@ -19,6 +19,25 @@ def get_email_context(meeting: BaseMeeting) -> dict:
         "when": format_meeting_time(meeting),
         "where": format_meeting_place(meeting),
     }
+
+
+def get_outdated_slot(meeting: BaseMeeting, address: str, *, default: Slot | None = None) -> Slot | None:
+    """Return the date that a mailbox last heard for a meeting, or None if that date still holds.
+
+    Args:
+        default: The date before the change under way, for a mailbox of which the outbox remembers none.
+    """
+    times = get_announced_times(get_calendar_event(meeting).uid, address)
+    heard = Slot(*times) if times else default
+    return None if heard == Slot(meeting.starts_at, meeting.ends_at) else heard
+
+
+def get_outdated_context(meeting: BaseMeeting, address: str, *, default: Slot | None = None) -> dict:
+    """Return the template variables `heard_day` and `heard_when`, if a mailbox knows an outdated date."""
+    heard = get_outdated_slot(meeting, address, default=default)
+    if heard is None:
+        return {}
+    return {"heard_day": french_date(heard.starts_at, "j F Y"), "heard_when": format_meeting_time(heard)}
 
 
 def get_organiser(meeting: BaseMeeting) -> CalendarUser:

@@ -10,6 +10,7 @@ calendar still answers the first ORGANIZER after that person has left.
 """
 
 from dataclasses import dataclass, replace
+from datetime import datetime
 from email.utils import parseaddr
 from typing import NamedTuple, cast
 
@@ -76,6 +77,19 @@ def is_up_to_date(event: CalendarEvent, address: str) -> bool:
     return bool(latest.invitation["digest"] == _make_digest(event))
 
 
+def get_announced_times(uid: str, address: str) -> tuple[datetime, datetime] | None:
+    """Return the start and the end that a mailbox was last sent for an event, or None if they are unknown.
+
+    An e-mail that was cancelled or refused told nothing.
+    """
+    messages = get_invitation_messages(make_invitation_key(uid, address))
+    told = messages.exclude(state__in=(State.REJECTED, State.CANCELLED))
+    details = told.values_list("invitation", flat=True).first() or {}
+    if "starts_at" not in details:
+        return None
+    return datetime.fromisoformat(details["starts_at"]), datetime.fromisoformat(details["ends_at"])
+
+
 def prepare_meeting_request(invitation: Invitation, address: str) -> MeetingRequest:
     """Write an invitation for an address, as an update of whatever it was sent about the same event."""
     event = invitation.event
@@ -97,6 +111,8 @@ def prepare_meeting_request(invitation: Invitation, address: str) -> MeetingRequ
         "sequence": sequence,
         "event_sequence": event.sequence,
         "digest": _make_digest(event),
+        "starts_at": event.starts_at.isoformat(),
+        "ends_at": event.ends_at.isoformat(),
         "organiser": list(organiser),
         "forward_to": invitation.organiser.email,
         "record": get_reference(invitation.record) if invitation.record else "",
