@@ -133,6 +133,7 @@ class Involvement[Row: Model]:
         absence_label: The choice of that list's filter « Depuis un an » for the members without a row.
         outcomes: What each event can do to a row that is held, the usual outcome first.
         unaffected_by: The events that do nothing to it. Each event is here or in `outcomes`.
+        carries_vote: Whether a row gives a vote. A person whose death or retirement is entered is told of it.
     """
 
     code: str
@@ -157,6 +158,7 @@ class Involvement[Row: Model]:
     absence_label = ""
     outcomes: Mapping[EventKind, Sequence[Outcome]] = {}
     unaffected_by: Set[EventKind] = frozenset()
+    carries_vote = False
 
     def get_rows(self) -> QuerySet[Row]:
         """Return the rows of every record. Keep it light: `prepare()` adds what only sentences need."""

@@ -20,6 +20,7 @@ audit.register(
         "people.ask_interests": "Déclaration d’intérêts demandée",
         "people.declare_interests": "Déclaration d’intérêts",
         "people.publish_profile": "Fiche publique modifiée",
+        "people.rename": "Changement de nom",
         "people.gone": "Décès ou départ",
         "people.not_gone": "Décès ou départ annulé",
         "people.recognise": "Identité confirmée",

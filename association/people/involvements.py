@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from association.involvements.changes import Changes
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties, describe_period, join_parts
 from association.people.models import (
@@ -18,6 +19,7 @@ from association.people.models import (
     PersonEmail,
     PublicProfile,
 )
+from association.people.outcomes import EndPost, LeavePost
 from association.people.reversals import PersonReversal
 from association.people.services.public_profiles import get_published_profiles
 from cms.backoffice.display import Tone, link, link_to_record, mailto, phone_link, status_tag
@@ -83,6 +85,8 @@ class Posts(Involvement[Affiliation]):
     position = 60
     max_held = 50
     logged_as = ("people.begin_affiliation", "people.change_affiliation", "people.end_affiliation")
+    outcomes = dict.fromkeys(MOVES, (LeavePost(),)) | dict.fromkeys(DEPARTURES, (EndPost(),))
+    unaffected_by = ALL_EVENTS - MOVES - DEPARTURES
 
     def prepare(self, rows: QuerySet[Affiliation], reading: Reading) -> QuerySet[Affiliation]:
         rows = rows.select_related("organisation")

@@ -17,7 +17,6 @@ from association.custom_fields.lists import CustomColumnsMixin, TagView
 from association.involvements.revert_view import RevertViewSet
 from association.people.backoffice import actions, contact_actions
 from association.people.backoffice.declarations import EnterSignedDeclarationView
-from association.people.backoffice.departure_actions import RecordDepartureView, UndoDepartureView
 from association.people.backoffice.detaching import DetachAccountView
 from association.people.backoffice.filters import PersonFilterSet
 from association.people.backoffice.person_page import PersonInspectView, format_specialties
@@ -54,8 +53,6 @@ PERSON_ACTION_VIEWS = (
     EnterSignedDeclarationView,
     TagView,
     DetachAccountView,
-    RecordDepartureView,
-    UndoDepartureView,
 )
 
 

@@ -11,6 +11,7 @@ from wagtail.admin.widgets.button import BaseButton
 from association.custom_fields.lists import TagView
 from association.custom_fields.models import TAGS_LABEL
 from association.involvements.backoffice import StoryMixin
+from association.life_events.registry import get_event_type
 from association.people.accounts.backoffice.actions import get_account_links
 from association.people.backoffice.actions import BeginAffiliationView, ConfirmIdentityView
 from association.people.backoffice.contact_actions import (
@@ -18,16 +19,15 @@ from association.people.backoffice.contact_actions import (
     RemoveEmailView,
     RevokeCalendarView,
 )
-from association.people.backoffice.departure_actions import RecordDepartureView, UndoDepartureView
 from association.people.backoffice.detaching import DetachAccountView
 from association.people.experts import get_expert_profiles
 from association.people.models import Person, PersonEmail
 from association.people.person_labels import format_professions
+from association.people.services.departures import get_departure_event
 from cms.backoffice.display import mailto
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import (
     ActionButton,
-    DestructiveButton,
     FieldsSection,
     Notice,
     RecordInspectView,
@@ -75,7 +75,7 @@ class PersonInspectView(StoryMixin, RecordInspectView):
             ]
         if self.object.has_departed():
             departure = f"{self.object.get_departure_reason_display()} : {self.object.departure_message}"
-            button = self.get_link(UndoDepartureView)
+            button = self.get_departure_link()
             return [Notice(f"{departure} Plus aucun e-mail ne lui est envoyé.", tone="info", button=button)]
         notices = []
         if self.object.needs_staff_confirmation:
@@ -95,6 +95,12 @@ class PersonInspectView(StoryMixin, RecordInspectView):
             button = self.get_link(BeginAffiliationView)
             notices.append(Notice("Aucun poste en cours.", tone="info", button=button))
         return notices
+
+    def get_departure_link(self) -> tuple[str, str] | None:
+        event = get_departure_event(self.object)
+        if event is None or not self.request.user.has_perm(get_event_type(event.kind).permission):
+            return None
+        return "Voir ou annuler ce changement", event.get_backoffice_url()
 
     def has_doubtful_account(self) -> bool:
         """Return whether the person has an account and verified only third-party addresses.
@@ -124,11 +130,7 @@ class PersonInspectView(StoryMixin, RecordInspectView):
     @cached_property
     def menu_buttons(self) -> list[BaseButton]:
         """All that the menu would hold, the most useful first."""
-        buttons = super().get_header_more_buttons()
-        if departure := self.get_link(RecordDepartureView):
-            label, url = departure
-            buttons.append(DestructiveButton(label, url=url, icon_name=RecordDepartureView.icon))
-        return buttons
+        return super().get_header_more_buttons()
 
     @property
     def menu_length(self) -> int:

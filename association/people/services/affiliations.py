@@ -81,12 +81,86 @@ def end_affiliation(*, affiliation: Affiliation, on: date, user: User | None = N
         raise BusinessRuleError(f"Ce poste est déjà terminé depuis le {affiliation.end_on:%d/%m/%Y}.")
     if on <= affiliation.start_on:
         raise BusinessRuleError(
-            f"Ce poste commence le {affiliation.start_on:%d/%m/%Y} : il ne peut pas se terminer avant."
+            f"Ce poste commence le {affiliation.start_on:%d/%m/%Y} : il ne peut pas se terminer avant."
         )
     affiliation.end_on = on
     affiliation.save(update_fields=["end_on"])
     _log(affiliation, "people.end_affiliation", user)
     return affiliation
+
+
+@transaction.atomic
+def leave_affiliation(*, affiliation: Affiliation, on: date, user: User | None = None) -> None:
+    """End an affiliation on a day (exclusive), or delete it if it would not have started by then."""
+    if affiliation.start_on < on:
+        end_affiliation(affiliation=affiliation, on=on, user=user)
+    else:
+        _log(affiliation, "people.end_affiliation", user)
+        affiliation.delete()
+
+
+@transaction.atomic
+def reopen_affiliation(
+    *, affiliation: Affiliation, ended_on: date, end_on: date | None, user: User | None = None
+) -> None:
+    """Give back its former end to an affiliation that was ended by mistake.
+
+    If the function has changed since, the affiliation that continues it is reopened instead. It is no longer
+    the main one if another has become so.
+
+    Raises:
+        BusinessRuleError: It has been given another end since, or the same post was entered again.
+    """
+    person = Person.objects.locked(affiliation.person)
+    posts = Affiliation.objects.filter(person=person)
+    post = posts.get(pk=affiliation.pk)
+    while post.end_on != ended_on:
+        sequels = posts.filter(organisation=post.organisation_id, start_on=post.end_on) if post.end_on else []
+        if not sequels:
+            raise BusinessRuleError(
+                f"Le poste « {post} » a changé depuis. Ajoutez-le de nouveau s’il le faut."
+            )
+        post = sequels[0]
+    _check_no_overlap(person, post.organisation, post.function, ended_on, end_on, excluding=post)
+    post.end_on = end_on
+    if end_on is None and posts.filter(main=True, end_on=None).exists():
+        post.main = False
+    post.save(update_fields=["end_on", "main"])
+    _log(post, "people.correct_affiliation", user)
+
+
+@transaction.atomic
+def take_up_post(
+    *,
+    person: Person,
+    organisation: Organisation,
+    on: date,
+    function: str = "",
+    service: str = "",
+    main: bool = False,
+    user: User | None = None,
+) -> Affiliation:
+    """Give a person a post with a new employer, and return it. It is the main one if they have no other.
+
+    A post that they already have there is used, if it has this function or none.
+    """
+    person = Person.objects.locked(person)
+    posts = Affiliation.objects.filter(person=person)
+    posts_there = posts.filter(ends_after_q(on), organisation=organisation)
+    same_posts = posts_there.filter(function__iexact=function) if function else posts_there
+    post = same_posts.first() or posts_there.filter(function="").first()
+    if post is None:
+        return begin_affiliation(
+            person=person, organisation=organisation, start_on=on, function=function, service=service,
+            main=main, user=user,
+        )  # fmt: skip
+    values = {"function": function, "service": service}
+    if changes := {name: value for name, value in values.items() if value not in ("", getattr(post, name))}:
+        post = change_affiliation(affiliation=post, on=on, user=user, **changes)
+    becomes_main = main or not posts.filter(main=True, end_on=None).exists()
+    if becomes_main and post.end_on is None and not post.main:
+        post = set_main_affiliation(affiliation=post, user=user)
+    return post
 
 
 @transaction.atomic

@@ -1,130 +1,134 @@
-"""Departures: when a person dies or leaves the profession, all they hold ends and e-mails to them stop."""
+"""What a death or a retirement does to the person's own record. Each involvement deals with its own rows."""
 
-from dataclasses import dataclass
+from contextlib import suppress
 from datetime import date
+from html import unescape
 
 from django.db import transaction
+from django.db.models import QuerySet
+from django.utils.html import conditional_escape, strip_tags
 
-from association.people.departure_handlers import get_departure_handlers
+from association.involvements.events import DEPARTURES, Change, EventKind
+from association.involvements.registry import get_all_involvements
+from association.life_events.models import LifeEvent, Step
+from association.life_events.plans import get_held_rows, get_reading
+from association.life_events.services import record_event
 from association.people.models import Person, User
+from association.people.services import staff
 from association.people.services.emails import notify_former_address, send_account_notice
-from association.people.services.staff import check_not_staff
 from cms.core import audit
-from cms.core.dated import check_not_future
 from cms.core.errors import BusinessRuleError
-from cms.core.modules import is_available
+from cms.core.models import AuditEntry
+from cms.mail import kinds
+from cms.mail.models import Message, State
+from cms.mail.services import cancel
 
-#: The key of `Person.departure_undo_data` that stores the person's last preferred e-mail address.
-LAST_EMAIL_KEY = "address"
-DEPARTURE_FIELDS = ("departed_on", "departure_reason", "departure_undo_data", "updated_at")
-
-
-@dataclass(frozen=True)
-class DeparturePreview:
-    """French lines that say what would end today, and what others would have to take over."""
-
-    ending: list[str]
-    vacant: list[str]
+#: The code of the event's action that marks the person as departed. Its result has their last address.
+DEPARTURE_ACTION = "depart"
 
 
-@dataclass(frozen=True)
-class CancelledDeparture:
-    """The updated person, and French sentences that describe what could not be restored."""
-
-    person: Person
-    not_restored: list[str]
+def record_departure(*, person: Person, reason: str, on: date, user: User | None = None) -> LifeEvent:
+    """Enter a death or a retirement, with the usual outcomes. `reason` is a `Person.DepartureReason`."""
+    kind = EventKind.DEATH if reason == Person.DepartureReason.DIED else EventKind.RETIREMENT
+    return record_event(event=LifeEvent(kind=kind, person=person, on=on), user=user)
 
 
-def preview_departure(person: Person) -> DeparturePreview:
-    """Describe what the person's death or departure would change, without writing anything."""
-    handlers = list(filter(is_available, get_departure_handlers()))
-    ending = [line for handler in handlers for line in handler.describe(person)]
-    vacant = [line for handler in handlers for line in handler.describe_vacancies(person)]
-    return DeparturePreview(ending, vacant)
-
-
-@transaction.atomic
-def record_departure(*, person: Person, reason: str, on: date, user: User | None = None) -> Person:
-    """Record that a person died or left the profession on a date, and end everything they hold.
-
-    A person who had voting rights gets a last e-mail, because staff could now give their vote to anybody.
-
-    Args:
-        reason: A `Person.DepartureReason` value.
-
-    Raises:
-        BusinessRuleError: The date is in the future, a departure is already recorded, or the person is on the
-            staff.
-    """
-    person = Person.objects.locked(person)
-    person.check_not_departed()
-    check_not_future(on)
-    check_not_staff(person.user)
-    email = person.preferred_email
-    offices = [
-        line
-        for handler in get_departure_handlers()
-        if handler.carries_vote
-        for line in handler.describe(person)
-    ]
-    # The departure is saved first, so that code which notifies the person of an ending finds no e-mail
-    # address.
-    person.departed_on = on
-    person.departure_reason = reason
-    person.departure_undo_data = {LAST_EMAIL_KEY: email}
-    person.save(update_fields=DEPARTURE_FIELDS)
-    undo_data = {handler.code: handler.end(person, on, user) for handler in get_departure_handlers()}
-    person.departure_undo_data = {code: rows for code, rows in undo_data.items() if rows} | {
-        LAST_EMAIL_KEY: email
-    }
-    person.save(update_fields=DEPARTURE_FIELDS)
-    changes: dict[str, list] = {
-        "departed_on": [None, on],
-        "departure_reason": ["", Person.DepartureReason(reason).label],
-    }
-    audit.record(person, "people.gone", user=user, changes=changes)
-    if email and offices:
-        send_account_notice(person, email, "association/people/emails/offices_ended.html", offices=offices)
-    return person
-
-
-def check_departed(person: Person) -> None:
-    """Raise BusinessRuleError unless a death or a departure is recorded for the person."""
-    if not person.has_departed():
-        raise BusinessRuleError("Aucun départ n’est enregistré pour cette personne.")
-
-
-@transaction.atomic
-def cancel_departure(*, person: Person, user: User | None = None) -> CancelledDeparture:
-    """Cancel a departure recorded by mistake, and restore what it ended.
-
-    The person is notified, because others may have acted in their place. Their former e-mail address is
-    notified too, if their e-mails now go to another one.
-
-    Raises:
-        BusinessRuleError: No departure is recorded for the person.
-    """
-    person = Person.objects.locked(person)
-    check_departed(person)
-    undo_data = person.departure_undo_data or {}
-    departed_on = person.departed_on
-    person.departed_on = None
-    person.departure_reason = ""
-    person.departure_undo_data = None
-    person.save(update_fields=DEPARTURE_FIELDS)
-    audit.record(person, "people.not_gone", user=user, changes={"departed_on": [departed_on, None]})
-    warnings = [
-        handler.restore(person, undo_data[handler.code], user)
-        for handler in get_departure_handlers()
-        if handler.code in undo_data
-    ]
-    notify_former_address(person, undo_data.get(LAST_EMAIL_KEY))
-    if email := person.preferred_email:
-        send_account_notice(person, email, "association/people/emails/departure_undone.html")
-    not_restored = [sentence for sentences in warnings for sentence in sentences]
-    return CancelledDeparture(person, not_restored)
+def get_departure_event(person: Person) -> LifeEvent | None:
+    """Return the event to cancel if the person's death or retirement was a mistake."""
+    events = LifeEvent.objects.filter(person=person, kind__in=DEPARTURES, state=LifeEvent.State.DONE)
+    return events.order_by("pk").last()
 
 
 def get_email_before_departure(person: Person) -> str | None:
     """Return the preferred e-mail address that the person had when their departure was recorded, if any."""
-    return (person.departure_undo_data or {}).get(LAST_EMAIL_KEY)
+    if not person.has_departed():
+        return None
+    steps = Step.objects.filter(event__person=person, outcome=DEPARTURE_ACTION, state=Step.State.DONE)
+    result = steps.filter(involvement="").values_list("result", flat=True).last()
+    return result["address"] if result else None
+
+
+@transaction.atomic
+def mark_as_departed(*, person: Person, reason: str, on: date, user: User | None = None) -> None:
+    """Mark a person as departed, and cancel their queued e-mails. A retired person keeps the earlier date.
+
+    Raises:
+        BusinessRuleError: The person is on the staff.
+    """
+    person = Person.objects.locked(person)
+    staff.check_not_staff(person.user)
+    former_date = person.departed_on
+    former_reason = person.get_departure_reason_display()
+    person.departed_on = min(former_date or on, on)
+    person.departure_reason = reason
+    person.save(update_fields=["departed_on", "departure_reason", "updated_at"])
+    changes: dict[str, list] = {
+        "departed_on": [former_date, person.departed_on],
+        "departure_reason": [former_reason, person.get_departure_reason_display()],
+    }
+    audit.record(person, "people.gone", user=user, changes=changes)
+    for message in get_queued_messages(person):
+        with suppress(BusinessRuleError):  # It has been sent in the meantime.
+            cancel(message=message, user=user)
+
+
+def get_queued_messages(person: Person) -> QuerySet[Message]:
+    """Return the e-mails that a departure cancels. Security warnings still leave."""
+    return (
+        Message.objects.sent_to(person).filter(state=State.QUEUED).exclude(kind__in=kinds.get_warning_codes())
+    )
+
+
+def confirm_return(*, person: Person, departed_on: date, address: str | None, user: User | None) -> None:
+    """Log that a departure was undone, and tell the person, because others may have acted in their place.
+
+    Args:
+        address: Their address at the departure. It is told too, if their e-mails now go to another one.
+    """
+    audit.record(
+        person, "people.not_gone", user=user, changes={"departed_on": [departed_on, person.departed_on]}
+    )
+    if person.has_departed():
+        return
+    notify_former_address(person, address)
+    if email := person.preferred_email:
+        send_account_notice(person, email, "association/people/emails/departure_undone.html")
+
+
+def describe_votes(change: Change) -> list[str]:
+    """Return, in plain French, each thing that gives a vote to the person of a departure."""
+    reading = get_reading(change, None)
+    return [
+        unescape(strip_tags(conditional_escape(involvement.describe(row, reading).text)))
+        for involvement in get_all_involvements()
+        if involvement.carries_vote
+        for row in get_held_rows(involvement, change, reading)
+    ]
+
+
+def notify_of_lost_votes(change: Change) -> None:
+    """Tell the person of a departure which votes they lose, without the reason."""
+    person = change.record
+    template = "association/people/emails/offices_ended.html"
+    send_account_notice(
+        person, person.preferred_email, template, offices=describe_votes(change), on=change.on
+    )
+
+
+def close_account(*, person: Person, user: User | None) -> None:
+    if person.user:
+        staff.deactivate_account(person.user, user)
+
+
+def reopen_account(*, person: Person, user: User | None) -> None:
+    """Reopen the account that a death closed.
+
+    If it has since been given a role, or reopened and closed again, only a staff manager may reopen it.
+    """
+    account = person.user
+    if account is None or account.is_active or staff.get_rank_if_active(account):
+        return
+    departure = AuditEntry.objects.for_instance(person).filter(action="people.gone").order_by("pk").last()
+    later_entries = AuditEntry.objects.for_instance(account).filter(pk__gt=departure.pk if departure else 0)
+    if not later_entries.filter(action="people.reopen_account").exists():
+        staff.reactivate_account(account, user)
