@@ -35,6 +35,7 @@ OFFICE_RANKS = {office: rank for rank, office in enumerate(Seat.Office.values)}
 @register
 class Mandates(Involvement[Mandate]):
     code = "seat"
+    carries_vote = True
     label = "Sièges dans les instances"
     model = Mandate
     permissions = ("governance.view_mandate",)

@@ -16,6 +16,7 @@ from cms.backoffice.display import Tone, link_to_record, mailto, phone_link, sta
 @register
 class Representatives(Involvement[Representative]):
     code = "representative"
+    carries_vote = True
     logged_as = ("membership.designate", "membership.end_representative")
     label = "Représentants"
     model = Representative

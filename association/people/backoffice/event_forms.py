@@ -73,7 +73,7 @@ class EmployerForm(PostsForm):
         self.offer("organisation", [*choices, ("", "Aucun : ses postes actuels continuent")])
 
     def get_employers(self) -> list[Organisation]:
-        """Return where the person works. A legal entity with several of their posts comes before its sites."""
+        """Return where the person works. A legal entity with several of their posts precedes its sites."""
         entities = self.get_shared_entities()
         employers = []
         for post in self.posts:

@@ -8,6 +8,7 @@ from association.people.services import departures, invitations
 from association.people.services.staff import close_account, reopen_account
 from cms.backoffice.roles import Role
 from tests import factories
+from tests.association.people.departures import cancel_departure
 
 pytestmark = pytest.mark.django_db
 
@@ -44,5 +45,5 @@ def test_reverting_death_keeps_account_closed_by_administrator(create_staff_user
     person = factories.create_person(user=factories.UserFactory())
     departures.record_departure(person=person, reason=Person.DepartureReason.DIED, on=factories.today())
     close_account(user=reopen_account(user=person.user, by=administrator), by=administrator)
-    departures.cancel_departure(person=person)
+    cancel_departure(person=person)
     assert not User.objects.get(pk=person.user_id).is_active
