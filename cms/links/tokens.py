@@ -16,6 +16,8 @@ from cms.security.keys import make_short_hashes, matches_any_signature
 
 #: No request lasts longer than this.
 MAX_REQUEST_DURATION = timedelta(minutes=2)
+#: The purpose of the revocations that end a person's links that name no address. Their target is the person.
+UNBOUND_LINKS = "unbound"
 
 
 class Person(Protocol):
@@ -28,7 +30,9 @@ class Person(Protocol):
     def is_erased(self) -> bool: ...
 
     @property
-    def unverified_email(self) -> str: ...
+    def preferred_email(self) -> str | None: ...
+
+    def get_emails(self) -> list[str]: ...
 
     def get_trusted_emails(self) -> list[str]: ...
 
@@ -42,8 +46,9 @@ class PersonalLink[Target: Model]:
     """A link that lets one recipient act on one record, its target.
 
     `SomeLink(target).url` makes a link, and `SomeLink.load(token)` verifies one. A link of any purpose ends
-    when it expires, when its recipient is erased or no longer acts for the target, and when all of the
-    recipient's links are revoked (`links_revoked_at`). It survives the merge of its target or recipient.
+    when it expires, when its recipient is erased or no longer acts for the target, when the address that it
+    was sent to leaves their record, and when all of their links are revoked (`links_revoked_at`). It survives
+    the merge of its target or recipient.
 
     Attributes:
         purpose: A unique name that salts the signature, so that a token serves no other purpose.
@@ -55,6 +60,7 @@ class PersonalLink[Target: Model]:
         own_mail_kinds: For a link that opens more than one matter, the only kinds of e-mail that may carry
             it, as shell patterns. In any other, the outbox replaces it with `request_url_name`.
         request_url_name: The name of the public page where such a link is asked for.
+        sent_to: The address of the person that gets the link, if it is not their preferred one.
         data: A JSON value that a subclass adds to the token. It is signed, but not encrypted.
     """
 
@@ -66,8 +72,9 @@ class PersonalLink[Target: Model]:
     own_mail_kinds: tuple[str, ...] = ("*",)
     request_url_name = ""
 
-    def __init__(self, target: Target, recipient: Recipient = None) -> None:
+    def __init__(self, target: Target, recipient: Recipient = None, *, sent_to: str = "") -> None:
         self.target = target
+        self.sent_to = sent_to
         self.recipient = self.get_recipient() if recipient is None else recipient
         self.issued_at = timezone.now()
         # In a loaded link, this differs from `target.pk` if the target has been merged into another record.
@@ -94,10 +101,12 @@ class PersonalLink[Target: Model]:
     def get_required_email(self) -> str:
         """Return an e-mail address that must remain the person's for the link to work, or "".
 
-        By default this is an address that only a third party gave: whoever made it up loses the link once
-        the person is known at a more reliable one.
+        By default this is the address at which they are written to. If only a third party gave it, whoever
+        made it up also loses the link once the person is known at a more reliable one.
         """
-        return self.person.unverified_email if self.person and self.ends_with_unverified_email else ""
+        if self.person is None:
+            return ""
+        return self.sent_to or self.person.preferred_email or ""
 
     def get_data(self) -> object:
         """Return the value that `data` will have when the link is loaded."""
@@ -223,9 +232,14 @@ class PersonalLink[Target: Model]:
         ):
             return False
         if not email_hash:
-            return True
-        trusted_emails = person.get_trusted_emails()
-        return any(matches_any_signature(email_hash, self._hash(email)) for email in trusted_emails)
+            return not self.has_lost_mailbox(person)
+        emails = person.get_trusted_emails() if self.ends_with_unverified_email else person.get_emails()
+        return any(matches_any_signature(email_hash, self._hash(email)) for email in emails)
+
+    def has_lost_mailbox(self, person: Person) -> bool:
+        """Return whether a link that names no address may have gone to a mailbox that the person has lost."""
+        revocations = Revocation.objects.filter(purpose=UNBOUND_LINKS, revoked_at__gte=self.issued_at)
+        return revocations.filter(target_id__in=_get_ids(person)).exists()
 
 
 class RevocableLink(PersonalLink[Target]):
@@ -260,6 +274,11 @@ class RevocableLink(PersonalLink[Target]):
         if not revoked_ids or not self.person:
             return False
         return any(pk in revoked_ids for pk in _get_ids(self.person))
+
+
+def revoke_unbound_links(person: Person, *, before: datetime) -> None:
+    """End the person's links that name no address, as most did up to version 1.2, issued until a time."""
+    Revocation.objects.create(purpose=UNBOUND_LINKS, target_id=person.pk, revoked_at=before)
 
 
 def _get_ids(person: Person) -> list[int]:

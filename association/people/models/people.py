@@ -184,13 +184,8 @@ class Person(CustomValuesModel, QuickClusterableModel):
             default=None,
         )
 
-    @property
-    def unverified_email(self) -> str:
-        """The preferred e-mail address if only a third party or an unrecognised account gave it, else ""."""
-        email = self.preferred_contact
-        if email and (email.is_unverified_third_party or self.has_unverified_identity):
-            return email.address
-        return ""
+    def get_emails(self) -> list[str]:
+        return [email.address for email in self.emails.all()]
 
     def get_trusted_emails(self) -> list[str]:
         return list(self.emails.trusted().values_list("address", flat=True))

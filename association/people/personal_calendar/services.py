@@ -41,6 +41,14 @@ class CalendarFeedLink(CalendarPageLink):
     url_name = "personal_calendar_feed"
     max_age = None
 
+    def get_required_email(self) -> str:
+        """Name no address, so that the URL stays the same when the person prefers another."""
+        return ""
+
+    def has_lost_mailbox(self, person: object) -> bool:
+        """Leave it to revoke_calendar_links(), since `issued_at` is not when this link was given."""
+        return False
+
     @classmethod
     def get_revocations(cls, target_id: int) -> QuerySet[Revocation]:
         return CalendarPageLink.get_revocations(target_id)
@@ -83,7 +91,7 @@ def send_calendar_link(*, address: str) -> None:
         kind="people.calendar_link",
         to=address,
         template="association/people/personal_calendar/emails/link.html",
-        context={"person": person, "link": CalendarPageLink(person).url},
+        context={"person": person, "link": CalendarPageLink(person, sent_to=address).url},
         recipient=person,
     )
 

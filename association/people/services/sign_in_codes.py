@@ -6,6 +6,7 @@ from allauth.account.utils import has_verified_email
 from django.contrib.auth.hashers import make_password
 
 from association.people.accounts.password_attempts import find_account_by_email
+from association.people.addresses.sign_in import copy_to_account
 from association.people.models import Person, PersonEmail, User
 from association.people.rules.names import FullName, split_typed_name
 
@@ -21,6 +22,7 @@ def get_or_create_account(*, email: str) -> User | None:
     owner would be signed in to a stranger's account. A known person who has no account gets one, which is
     linked to their record only once the code is entered.
     """
+    copy_to_account(address=email)
     user = find_account_by_email(email)
     is_verified = user is not None and has_verified_email(user, email)
     if user is None or not (is_verified or user.email == email):

@@ -185,7 +185,7 @@ def send_registration_email(
         to=email.address,
         has_unverified_recipient=is_unverified,
         template=f"training/registration/emails/{template}.html",
-        context=get_registration_email_context(registration) | extra_context,
+        context=get_registration_email_context(registration, email.address) | extra_context,
         recipient=person,
         attachments=attachments,
         invitation=invitations[0] if invitations else None,
@@ -194,7 +194,7 @@ def send_registration_email(
     )
 
 
-def get_registration_email_context(registration: Registration) -> dict[str, object]:
+def get_registration_email_context(registration: Registration, sent_to: str = "") -> dict[str, object]:
     """Return the template context shared by all e-mails about a registration."""
     session = registration.session
     deadline = get_cancellation_deadline(registration)
@@ -206,7 +206,7 @@ def get_registration_email_context(registration: Registration) -> dict[str, obje
         "person": registration.person,
         "signed_up_by": _get_registrar_name(registration),
         "pays_alone": Fee.objects.filter(registration=registration, payer=Fee.Payer.PERSON).exists,
-        "address": RegistrationLink(registration).url,
+        "address": RegistrationLink(registration, sent_to=sent_to).url,
         "cancel_before": deadline if deadline and deadline > timezone.now() else None,
         "last_offer": has_missed_too_many_offers(registration.missed_offer_count + 1),
         "other_dates": partial(get_alternative_sessions, session),

@@ -1,0 +1,1 @@
+"""The one list of a person's e-mail addresses: replacing one, and the sign-in addresses that follow it."""
