@@ -54,12 +54,8 @@ def record_event(
     Raises:
         BusinessRuleError: The event is refused, the items are not those seen, or an outcome is refused.
     """
-    event_type = get_event_type(event.kind)
     lock_record(event)
-    event_type.check(event.record)
-    if not event_type.can_be_planned:
-        check_not_future(event.on)
-    _check_not_planned(event)
+    check_event(event)
     items = plan_event(event, user)
     if seen_keys is not None and set(seen_keys) != {item.key for item in items}:
         raise BusinessRuleError(STALE_PLAN_MESSAGE)
@@ -146,6 +142,15 @@ def lock_record(event: LifeEvent) -> None:
 def lock_event(event: LifeEvent) -> LifeEvent:
     lock_record(event)
     return LifeEvent.objects.select_for_update(of=("self",)).get(pk=event.pk)
+
+
+def check_event(event: LifeEvent) -> None:
+    """Raise BusinessRuleError if an unsaved event is refused, whatever is chosen for its rows."""
+    event_type = get_event_type(event.kind)
+    event_type.check(event.record)
+    if not event_type.can_be_planned:
+        check_not_future(event.on)
+    _check_not_planned(event)
 
 
 def _check_not_planned(event: LifeEvent) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
@@ -68,14 +68,19 @@ def cancel_event(*, event: LifeEvent, user: User | None) -> list[Step]:
 def correct_event(
     *,
     event: LifeEvent,
-    corrected: LifeEvent,
+    corrected: LifeEvent | Callable[[], LifeEvent],
     user: User | None,
     choices: services.Choices | None = None,
     seen_keys: Collection[str] | None = None,
 ) -> LifeEvent:
-    """Replace an event by another, which is not saved yet. See `cancel_event()` and `record_event()`."""
+    """Replace an event by another, which is not saved yet. See `cancel_event()` and `record_event()`.
+
+    Args:
+        corrected: The event, or a function that builds it from the records once the first is taken back.
+    """
     check_not_cancelled(services.lock_event(event))
     cancel_event(event=event, user=user)
+    corrected = corrected() if callable(corrected) else corrected
     return services.record_event(event=corrected, user=user, choices=choices, seen_keys=seen_keys)
 
 

@@ -9,7 +9,6 @@ from django import forms
 from django.contrib.contenttypes.models import ContentType
 from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
-from django.db.models import Model
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -17,7 +16,6 @@ from django.views.generic import FormView, TemplateView, View
 from wagtail.admin import messages
 from wagtail.admin.forms.models import formfield_for_dbfield
 from wagtail.admin.views.generic import WagtailAdminTemplateMixin
-from wagtail.admin.widgets.button import Button
 
 from association.merging import registry
 from association.merging.models import Merge, PossibleDuplicate
@@ -31,7 +29,7 @@ from association.merging.services.lookups import (
 from association.merging.services.merging import get_record_pair, merge
 from association.merging.services.plan import plan_merge
 from association.merging.services.undoing import UndoBlockedError, preview_undo, undo
-from cms.backoffice import dashboard, detail_buttons
+from cms.backoffice import dashboard
 from cms.backoffice.display import detail_url_names
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
@@ -41,19 +39,9 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
 
-# The « Fusionner avec un doublon » button of detail pages, and the dashboard panels.
+# The dashboard panels.
 
 MAX_PANEL_PAIRS = 5
-
-
-@detail_buttons.register
-def get_merge_buttons(record: Model, user: AbstractUser) -> list[Button]:
-    allowed = registry.get_allowed_mergeables(user)
-    kind = next((mergeable for mergeable in allowed if mergeable.model is type(record)), None)
-    if kind is None:
-        return []
-    url = reverse("merging_with", args=[kind.labels.slug, record.pk])
-    return [Button("Fusionner avec un doublon", url=url, icon_name="copy", priority=40)]
 
 
 def make_duplicates_panel(

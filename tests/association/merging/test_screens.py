@@ -187,4 +187,4 @@ def test_dashboard_shows_pending_pair(backoffice_client, duplicate_people, creat
 
 def test_merge_actions_are_hidden_without_permission(staff_client, duplicate_people):
     response = staff_client(Role.TRAINING_MANAGER).get(f"/admin/person/inspect/{duplicate_people[0].pk}/")
-    assert "Fusionner avec" not in response.text
+    assert "Signaler un changement" not in response.text

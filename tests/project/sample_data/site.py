@@ -36,6 +36,7 @@ from association.groups.services.attendance import take_attendance
 from association.groups.services.decisions import save_summary
 from association.groups.services.meetings import convene
 from association.groups.services.minutes import publish_minutes
+from association.involvements.events import EventKind
 from association.meetings.date_polls import open_poll
 from association.meetings.schedule import Slot
 from association.membership import models as members
@@ -64,6 +65,7 @@ from cms.site.wordpress.models import WordPressImport
 from tests import factories
 from tests.association.finance import factories as finance_factories
 from tests.association.finance.factories import set_finance_settings
+from tests.association.life_events.helpers import enter_event
 from tests.images import make_png
 from tests.project.sample_data import billing as billing_data
 from tests.project.sample_data import care as care_data
@@ -109,6 +111,7 @@ def populate():
     create_staff()
     create_privacy_records()
     create_duplicates()
+    create_life_event()
     create_meetings()
     create_group_workspace()
     create_membership_year()
@@ -407,6 +410,12 @@ def create_duplicates():
     survivor = factories.create_person()
     absorbed = factories.create_person()
     merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+
+
+def create_life_event():
+    """Plan the end of a post, which is applied to the post at once."""
+    post = factories.create_affiliation(factories.create_person(last_name=f"{CANARY} partant"))
+    enter_event(EventKind.POST_END, post.person, organisation=post.organisation, on=date(2060, 1, 1))
 
 
 def create_privacy_records():

@@ -1,0 +1,30 @@
+"""How an event is named, on its page and in the thread of its record."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from association.life_events.access import can_manage
+from association.life_events.models import LifeEvent
+from association.life_events.registry import get_event_type
+from cms.backoffice.display import Tone, status_tag
+
+if TYPE_CHECKING:
+    from django.contrib.auth.models import _User as User
+
+TONES = {
+    LifeEvent.State.PLANNED: Tone.INFO,
+    LifeEvent.State.DONE: Tone.SUCCESS,
+    LifeEvent.State.CANCELLED: Tone.NEUTRAL,
+}
+
+
+def describe_event(event: LifeEvent, user: User) -> str:
+    """Return the event in a few words. Somebody who only has a task reads its kind, and not its cause."""
+    return get_event_type(event.kind).describe(event) if can_manage(event, user) else str(event)
+
+
+def tag_event(event: LifeEvent) -> str:
+    if event.refusal:
+        return status_tag("Non appliqué", Tone.DANGER)
+    return status_tag(event.get_state_display(), TONES[LifeEvent.State(event.state)])
