@@ -12,6 +12,7 @@ from django.utils.text import Truncator
 
 from association.correspondence.access import OPENING_PERMISSIONS
 from association.correspondence.models import Correspondence, CorrespondenceQuerySet
+from association.involvements.events import ALL_EVENTS
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from cms.backoffice.display import Tone, link, link_to_record, status_tag
 from cms.core.dated import today
@@ -48,6 +49,7 @@ class CorrespondenceInvolvement(Involvement[Correspondence]):
     start = "dated_on"
     recorded_at = "created_at"
     related = ("author",)
+    unaffected_by = ALL_EVENTS
 
     def filter_readable(self, rows: QuerySet[Correspondence], user: User) -> QuerySet[Correspondence]:
         return cast(CorrespondenceQuerySet, rows).visible_to(user)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any
 
 from django.core.exceptions import ImproperlyConfigured
@@ -59,6 +59,12 @@ def register[Declaration: type[EventType]](declaration: Declaration) -> Declarat
         raise ImproperlyConfigured(f"The event {declaration.kind} is declared twice.")
     _event_types[declaration.kind] = declaration()
     return declaration
+
+
+def add_action(kinds: Iterable[EventKind], action: Outcome) -> None:
+    """Give events of a lower app one more action, for an effect that depends on no row of the record."""
+    for kind in kinds:
+        _event_types[kind].actions = [*_event_types[kind].actions, action]
 
 
 def get_event_type(kind: str) -> EventType:

@@ -8,7 +8,8 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from association.involvements.changes import Changes
-from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
+from association.involvements.outcomes import Follow
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties, describe_period, join_parts
 from association.people.models import (
@@ -19,7 +20,7 @@ from association.people.models import (
     PersonEmail,
     PublicProfile,
 )
-from association.people.outcomes import EndPost, LeavePost
+from association.people.outcomes import EndPost, LeavePost, TransferPost
 from association.people.reversals import PersonReversal
 from association.people.services.public_profiles import get_published_profiles
 from cms.backoffice.display import Tone, link, link_to_record, mailto, phone_link, status_tag
@@ -55,6 +56,8 @@ class ContactDetails(Involvement[PersonEmail]):
     person = ("person",)
     line = Line.CALL
     position = 5
+    #: A new address is the own action of its event.
+    unaffected_by = ALL_EVENTS
 
     def describe(self, row: PersonEmail, reading: Reading) -> Sentence:
         if row.awaits_verification or row.is_unverified_third_party:
@@ -85,8 +88,12 @@ class Posts(Involvement[Affiliation]):
     position = 60
     max_held = 50
     logged_as = ("people.begin_affiliation", "people.change_affiliation", "people.end_affiliation")
-    outcomes = dict.fromkeys(MOVES, (LeavePost(),)) | dict.fromkeys(DEPARTURES, (EndPost(),))
-    unaffected_by = ALL_EVENTS - MOVES - DEPARTURES
+    outcomes = {
+        **dict.fromkeys(MOVES, (LeavePost(),)),
+        **dict.fromkeys(DEPARTURES, (EndPost(),)),
+        EventKind.ABSORPTION: (TransferPost(),),
+    }
+    unaffected_by = ALL_EVENTS - outcomes.keys()
 
     def prepare(self, rows: QuerySet[Affiliation], reading: Reading) -> QuerySet[Affiliation]:
         rows = rows.select_related("organisation")
@@ -145,6 +152,7 @@ class Consents(Involvement[Consent]):
     person = ("person",)
     start = "at"
     logged_as = ("people.consent",)
+    unaffected_by = ALL_EVENTS
 
     def get_current_filter(self) -> Q:
         answers = Consent.objects.filter(person=OuterRef("person"), purpose=OuterRef("purpose"))
@@ -184,6 +192,7 @@ class InterestDeclarations(Involvement[InterestDeclaration]):
     recorded_at = "recorded_at"
     position = 40
     logged_as = ("people.declare_interests",)
+    unaffected_by = ALL_EVENTS
 
     def get_current_filter(self) -> Q:
         declarations = InterestDeclaration.objects.filter(person=OuterRef("person"))
@@ -219,6 +228,12 @@ class PublicProfiles(Involvement[PublicProfile]):
     permissions = PERSON_READERS
     person = ("person",)
     position = 60
+    outcomes = {
+        **dict.fromkeys(DEPARTURES, (Follow("Est retirée du site"),)),
+        EventKind.NAME: (Follow("Affiche le nouveau nom, à la même adresse"),),
+    }
+    #: Its page reads the current posts.
+    unaffected_by = ALL_EVENTS - outcomes.keys()
 
     def get_current_filter(self) -> Q:
         return Q(Exists(get_published_profiles().filter(pk=OuterRef("pk"))))
@@ -234,3 +249,4 @@ class PersonChanges(Changes):
     permissions = ("people.change_person",)
     person = ("object_id",)
     reversal_class = PersonReversal
+    unaffected_by = ALL_EVENTS

@@ -18,6 +18,7 @@ WARNING_STAGE = 1
 RECORD_STAGE = 2
 POST_END_STAGE = 10
 POST_START_STAGE = 11
+UNWATCHED_POST_COLUMNS = ("confirmed_on", "main", "practice_mode")
 
 
 def describe_post(*parts: object) -> str:
@@ -58,13 +59,38 @@ class LeavePost(EndPost):
         return is_left(row, change)
 
 
+class TransferPost(Outcome[Affiliation]):
+    """The posts at a site of the absorbed organisation follow that site, and are left alone."""
+
+    code = "transfer"
+    label = "Continue dans l’organisation qui l’absorbe"
+    is_dated = True
+    stage = POST_END_STAGE
+    unwatched = UNWATCHED_POST_COLUMNS
+
+    def is_possible(self, row: Affiliation, change: Change) -> bool:
+        return bool(row.organisation_id == change.record.pk)
+
+    def get_details(self, row: Affiliation, change: Change) -> list[str]:
+        return ["La direction de l’organisation qui l’absorbe ne change pas."] if row.is_director else []
+
+    def get_watched_rows(self, row: Affiliation, change: Change) -> list[QuerySet]:
+        return [Affiliation.objects.filter(person=row.person_id).order_by("main")]
+
+    def apply(self, row: Affiliation, change: Change, user: User | None) -> None:
+        affiliations.transfer_affiliation(
+            affiliation=row, into=change.new_organisation, on=change.on, user=user
+        )
+
+
 class PostAction(Outcome[Person]):
     is_dated = True
     stage = POST_START_STAGE
-    unwatched = ("confirmed_on", "main", "practice_mode")
+    unwatched = UNWATCHED_POST_COLUMNS
 
     def get_watched_rows(self, row: Person, change: Change) -> list[QuerySet]:
-        return [Affiliation.objects.filter(person=row)]
+        # Only one post may be the main one, so the one that was is restored last.
+        return [Affiliation.objects.filter(person=row).order_by("main")]
 
 
 class StartPost(PostAction):

@@ -3,6 +3,7 @@
 from django.db.models import Q
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
 from association.privacy.models import ErasureRequest
 from cms.backoffice.display import link_to_record
@@ -18,6 +19,8 @@ class ErasureRequests(Involvement[ErasureRequest]):
     start = "requested_at"
     line = Line.OPEN
     position = 10
+    #: A request is answered whatever becomes of the person.
+    unaffected_by = ALL_EVENTS
 
     def get_current_filter(self) -> Q:
         return Q(state=ErasureRequest.State.WAITING)

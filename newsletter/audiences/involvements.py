@@ -8,11 +8,20 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from association.custom_fields.models import TAGS_LABEL
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
+from association.involvements.outcomes import Follow
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import describe_period
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import french_date
 from newsletter.audiences.models import ONLY_ACCEPTS, Contact, SubscriptionPreference
+from newsletter.audiences.outcomes import (
+    ChangeContactAddress,
+    ChangeContactEmployer,
+    EndSubscription,
+    KeepSubscription,
+    SilenceContact,
+)
 
 
 class BasePreferences(Involvement[SubscriptionPreference]):
@@ -34,6 +43,7 @@ class Choices(BasePreferences):
     label = "Abonnements et désinscriptions"
     person = ("person",)
     start = "at"
+    unaffected_by = ALL_EVENTS
 
     def describe(self, row: SubscriptionPreference, reading: Reading) -> Sentence:
         origin = ". ".join(filter(None, (row.get_source_display(), row.proof_display)))
@@ -47,6 +57,11 @@ class Subscriptions(BasePreferences):
     code = "subscription"
     label = "Abonnements aux newsletters"
     person = ("owner_id",)
+    outcomes = {
+        **dict.fromkeys(MOVES, (KeepSubscription(), EndSubscription())),
+        **dict.fromkeys(DEPARTURES, (Follow("Prend fin"),)),
+    }
+    unaffected_by = ALL_EVENTS - MOVES - DEPARTURES
 
     def get_rows(self) -> QuerySet[SubscriptionPreference]:
         return SubscriptionPreference.objects.latest_choices()
@@ -83,6 +98,12 @@ class Contacts(Involvement[Contact]):
     topic = Topic.EMAILS
     person = ("owner_id",)
     position = 55
+    outcomes = {
+        **dict.fromkeys(MOVES, (ChangeContactEmployer("organisation"),)),
+        EventKind.EMAIL: (ChangeContactAddress(), SilenceContact()),
+    }
+    #: The opt-out of a departed person holds for their contacts.
+    unaffected_by = ALL_EVENTS - MOVES - {EventKind.EMAIL}
 
     def get_rows(self) -> QuerySet[Contact]:
         return Contact.objects.with_owner()

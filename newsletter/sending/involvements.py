@@ -4,6 +4,7 @@ from django.db.models import Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS
 from association.involvements.registry import Involvement, Reading, Sentence, Topic, register
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.mail.tones import get_message_tone
@@ -22,6 +23,7 @@ class Deliveries(Involvement[Delivery]):
     start = "happened_at"
     related = ("campaign",)
     prefetched = ("bounces",)
+    unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[Delivery]:
         return Delivery.objects.annotate(happened_at=Coalesce("settled_at", "campaign__created_at"))

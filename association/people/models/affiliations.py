@@ -5,7 +5,10 @@ from django.db.models import Q
 from modelcluster.fields import ParentalKey
 
 from association.people.models.people import Person
+from association.records.names import normalize_for_search
 from cms.core.dated import Dated, end_after_start_constraint
+
+DIRECTOR_TITLES = {"directeur", "directrice", "direction"}
 
 
 class Affiliation(Dated):
@@ -57,3 +60,9 @@ class Affiliation(Dated):
 
     def __str__(self) -> str:
         return f"{self.function or 'Poste'}, {self.organisation}"
+
+    @property
+    def is_director(self) -> bool:
+        """Whether this is the post of the head, such as « directeur » or « directrice générale »."""
+        words = set(normalize_for_search(self.function).split())
+        return bool(words & DIRECTOR_TITLES) and words <= DIRECTOR_TITLES | {"general", "generale"}

@@ -15,6 +15,8 @@ from cms.core.errors import BusinessRuleError
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
 
+MAX_FUNCTION_LENGTH = Affiliation._meta.get_field("function").max_length
+
 
 @transaction.atomic
 def begin_affiliation(
@@ -161,6 +163,33 @@ def take_up_post(
     if becomes_main and post.end_on is None and not post.main:
         post = set_main_affiliation(affiliation=post, user=user)
     return post
+
+
+@transaction.atomic
+def transfer_affiliation(
+    *, affiliation: Affiliation, into: Organisation, on: date, user: User | None = None
+) -> None:
+    """Continue a post at the organisation that absorbs its own, unless the person already has it there.
+
+    The director of the absorbed organisation does not become that of the other: the function says so.
+    """
+    start_on = max(on, affiliation.start_on)
+    person = affiliation.person
+    function = affiliation.function
+    posts_there = Affiliation.objects.filter(ends_after_q(start_on), person=person, organisation=into)
+    if affiliation.is_director:
+        former = f"Ancienne direction – {affiliation.organisation}"[:MAX_FUNCTION_LENGTH]
+        function = next((other.function for other in posts_there if other.is_director), former)
+    leave_affiliation(affiliation=affiliation, on=on, user=user)
+    existing = posts_there.filter(function=function).first()
+    if existing is None:
+        names = ("service", "practice_mode", "main", "end_on", "source")
+        values = {name: getattr(affiliation, name) for name in names}
+        begin_affiliation(
+            person=person, organisation=into, function=function, start_on=start_on, user=user, **values
+        )
+    elif affiliation.main and affiliation.end_on is None and existing.end_on is None:
+        set_main_affiliation(affiliation=existing, user=user)
 
 
 @transaction.atomic

@@ -10,7 +10,7 @@ from association.life_events.services import apply_due_events
 from association.life_events.undoing import cancel_event
 from association.people.models import Affiliation
 from association.people.moves import build_post_end
-from association.people.services.affiliations import begin_affiliation
+from association.people.services.affiliations import begin_affiliation, transfer_affiliation
 from association.people.services.departures import get_email_before_departure, record_departure
 from cms.core.errors import BusinessRuleError
 from tests.association.life_events.helpers import enter_event
@@ -227,3 +227,17 @@ def test_death_is_refused_in_the_future_twice_or_for_the_staff():
     ):
         with pytest.raises(BusinessRuleError, match=refusal):
             enter_event(EventKind.DEATH, create_person(**fields), on=days_from_today(in_days))
+
+
+def test_absorbed_organisation_passes_its_posts_but_not_its_direction():
+    post = create_affiliation(create_person(), function="Directrice", main=True)
+    into = OrganisationFactory()
+
+    with record_effects() as effects:
+        transfer_affiliation(affiliation=post, into=into, on=today())
+
+    assert get_posts(post.person) == [
+        (post.organisation_id, "Directrice", today(), True),
+        (into.pk, f"Ancienne direction – {post.organisation}", None, True),
+    ]
+    assert (effects.actions, effects.emails) == (["people.end_affiliation", "people.begin_affiliation"], [])

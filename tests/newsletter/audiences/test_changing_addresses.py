@@ -10,11 +10,11 @@ from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
 from association.people.models import Person, PersonEmail
 from association.people.services.consents import record_consent
+from association.people.services.departures import record_departure
 from association.people.services.emails import add_email, remove_email, set_preferred_email
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.mail.bounce_reports import BounceKind
-from newsletter.audiences.departure_hooks import NewslettersDepartureHandler
 from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
 from newsletter.audiences.objections import get_opted_out_addresses
 from newsletter.audiences.services.imported_subscriptions import import_subscriptions
@@ -166,8 +166,8 @@ def test_colleague_who_leaves_a_shared_mailbox_does_not_take_its_opt_out(newslet
 
 
 def test_departure_leaves_no_opt_out_to_the_successor(newsletter):
-    departed = create_person("old", departed_on=get_past_time(0).date(), departure_reason="left")
-    NewslettersDepartureHandler().end(departed, departed.departed_on, None)
+    departed = create_person("old")
+    record_departure(person=departed, reason="left", on=get_past_time(0).date())
     replace(departed)
     create_person("old")
     assert get_receiving(newsletter) == {"old"}
