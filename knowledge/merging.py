@@ -8,7 +8,7 @@ from association.merging import registry
 from association.merging.registry import MergeRelation, RelationLabels
 from association.merging.steps import ChangeStep, ConflictNotice, DropStep, MoveStep
 from knowledge.guidelines.models.versions import GuidelineVersion
-from knowledge.models import GuidelinePage
+from knowledge.models import GuidelinePage, GuidelineReview
 
 AUTHOR_LABELS = RelationLabels(singular="référentiel écrit", plural="référentiels écrits")
 REVIEW_LABELS = RelationLabels(singular="relecture d’un référentiel", plural="relectures de référentiels")
@@ -57,12 +57,12 @@ def replace_author(content: dict, absorbed_id: int, survivor_id: int) -> dict:
     return content
 
 
-#: The fields that describe a review request sent by e-mail, other than `asked_on`.
-EMAIL_REQUEST_FIELDS = ("is_requested_by_email", "address", "emails_sent", "sent_at", "expires_on")
+def _get_progress(review: GuidelineReview) -> tuple[bool, bool]:
+    return review.answered_on is not None, review.withdrawn_on is None
 
 
 def merge_reviews(sides):
-    """Keep a single review when both records were asked for the same one, preferring the answered one."""
+    """Keep one of two requests for the same review: the answered one, or else the open one."""
     survivor_reviews = {(row.page_id, row.version, row.stage): row for row in sides.survivor_rows}
     steps = []
     moved = []
@@ -71,17 +71,12 @@ def merge_reviews(sides):
         if same is None:
             moved.append(row)
             continue
-        steps.append(DropStep(row, into=same))
         steps.append(ConflictNotice(f"« {row.page.title} » : relecture demandée aux deux fiches."))
-        if row.answered_on and not same.answered_on:
-            answer_fields = ("answer", "answered_on", "comment", "answered_online")
-            answer = {name: getattr(row, name) for name in answer_fields}
-            # The answer must not predate the request, and the request must not be withdrawn.
-            request_dates = {"asked_on": min(row.asked_on, same.asked_on), "withdrawn_on": None}
-            steps.append(ChangeStep(same, answer | request_dates))
-        elif same.withdrawn_on and not row.withdrawn_on:
-            request_values = {name: getattr(row, name) for name in EMAIL_REQUEST_FIELDS}
-            steps.append(ChangeStep(same, request_values | {"asked_on": row.asked_on, "withdrawn_on": None}))
+        if _get_progress(row) > _get_progress(same):
+            steps.append(DropStep(same, into=row))
+            moved.append(row)
+        else:
+            steps.append(DropStep(row, into=same))
     return [*steps, MoveStep(moved)] if moved else steps
 
 

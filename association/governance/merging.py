@@ -59,7 +59,8 @@ def merge_mandates(sides: MergeSides) -> list[AddStep | ChangeStep | ConflictNot
             continue
         # The existing row is kept for the first remaining period, and new rows are added for the others.
         first, *others = pieces
-        shortened.append(ChangeStep.only(row, person_id=sides.survivor.pk, **_get_changed_fields(row, first)))
+        changes = {"person_id": sides.survivor.pk} | _get_changed_fields(row, first)
+        shortened.append(ChangeStep(row, changes, watched=tuple(changes), joins_periods=True))
         adds += [AddStep(_copy_for_period(row, piece, sides.survivor)) for piece in others]
     moves = [MoveStep(moved)] if moved else []
     # Deputy mandates are deleted or shortened first, so that no step violates a database constraint.

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from functools import partial
 from itertools import chain
 
 from django.db.models import Q, QuerySet
-from django.utils import timezone
 
+from association.governance.meetings.services.attendance import end_presence
+from association.governance.meetings.services.proxies import end_duplicate_proxy
 from association.governance.models import (
     Answer,
     Ballot,
@@ -20,7 +22,7 @@ from association.governance.models import (
     VotingCode,
     WrittenVote,
 )
-from association.merging.steps import ChangeStep, ConflictNotice, DropStep, MergeObstacle
+from association.merging.steps import ChangeStep, ConflictNotice, DropStep, MergeObstacle, ServiceStep
 from cms.core.french import elide
 
 #: If only the absorbed participant can vote, these fields are copied to the surviving one.
@@ -29,7 +31,7 @@ VOTING_RIGHT_FIELDS = ("college_id", "vote_weight", "no_vote_reason")
 
 def merge_participants(
     pairs: Sequence[tuple[Participant, Participant]],
-) -> list[ChangeStep | ConflictNotice | DropStep | MergeObstacle]:
+) -> list[ChangeStep | ConflictNotice | DropStep | MergeObstacle | ServiceStep]:
     """Return the steps that merge (survivor, absorbed) pairs of participants, each pair from one meeting.
 
     The answers, presences and proxies of all the pairs are loaded at once.
@@ -95,33 +97,33 @@ def _is_over(participant: Participant) -> bool:
 
 def _move_presences(
     survivor: Participant, absorbed: Participant, presences: Sequence[Presence]
-) -> list[ChangeStep]:
+) -> list[ChangeStep | ServiceStep]:
     """Move all the presences. If both participants are in the room, the absorbed one's presence ends now."""
     is_present = any(row.participant_id == survivor.pk and row.left_at is None for row in presences)
-    departure = {"left_at": timezone.now()}
-    return [
-        ChangeStep.only(
-            row, participant_id=survivor.pk, **(departure if is_present and row.left_at is None else {})
-        )
-        for row in presences
-        if row.participant_id == absorbed.pk
-    ]
+    steps: list[ChangeStep | ServiceStep] = []
+    for row in presences:
+        if row.participant_id != absorbed.pk:
+            continue
+        if is_present and row.left_at is None:
+            steps.append(ServiceStep(row, "Prend fin", partial(end_presence, row, survivor.meeting)))
+        steps.append(ChangeStep.only(row, participant_id=survivor.pk))
+    return steps
 
 
 def _move_given_proxies(
     survivor: Participant, absorbed: Participant, proxies: Sequence[Proxy]
-) -> list[ChangeStep]:
+) -> list[ChangeStep | ServiceStep]:
     """Move the proxies given. Only the latest stays active, and a participant cannot hold its own."""
     both = (survivor.pk, absorbed.pk)
     given = [row for row in proxies if row.giver_id in both]
     last = _get_active_proxies_to_others(both, given)[-1:]
-    steps = []
+    steps: list[ChangeStep | ServiceStep] = []
     for row in given:
         values = {"giver_id": survivor.pk} if row.giver_id == absorbed.pk else {}
         if row.holder_id in both:
             values["holder_id"] = None
         if row.ended_at is None and row not in last:
-            values |= {"ended_at": timezone.now(), "end_reason": Proxy.EndReason.REPLACED}
+            steps.append(ServiceStep(row, "Prend fin", partial(end_duplicate_proxy, row)))
         if values:
             steps.append(ChangeStep.only(row, **values))
     return steps

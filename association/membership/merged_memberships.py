@@ -2,23 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from operator import attrgetter
 from typing import TYPE_CHECKING
 
 from django.db.models import ForeignObjectRel, Model
 
 from association.membership.dues.rules import DueState
+from association.membership.merged_dues import plan_double_dues
 from association.membership.models import (
     Application,
     CollegePeriod,
     Due,
     Membership,
     MembershipEvent,
-    MembershipRules,
     Signature,
 )
-from association.membership.rules.lifecycle import DatedEvent, Status, compute_membership_state
+from association.membership.rules.lifecycle import Status
+from association.membership.services.memberships import lock_membership, refresh_status
 from association.merging.steps import (
     ChangeStep,
     ConflictNotice,
@@ -26,9 +27,9 @@ from association.merging.steps import (
     MergeObstacle,
     MergeSides,
     MoveStep,
+    ServiceStep,
     move_all_rows,
 )
-from cms.core.dated import today
 from cms.core.french import format_start_date
 from cms.imports.attached_records import find_referencing_models
 
@@ -71,8 +72,9 @@ def plan_memberships_merge(sides: MergeSides) -> list:
     """Move the memberships to the surviving organisation. Two open ones are merged into the chosen one."""
     first = _find_open_membership(sides.survivor_rows)
     second = _find_open_membership(sides.absorbed_rows)
+    cancellations = plan_double_dues(sides.survivor_rows, sides.absorbed_rows)
     if not (first and second):
-        return move_all_rows(sides)
+        return [*cancellations, *move_all_rows(sides)]
     if sides.compared["membership"].taken == "absorbed":
         survivor = second
         other = first
@@ -81,26 +83,37 @@ def plan_memberships_merge(sides: MergeSides) -> list:
         other = second
     if survivor.status == Status.CANDIDATE and other.status != Status.CANDIDATE:
         return [MergeObstacle("Une candidature ne remplace pas une adhésion : gardez celle du membre.")]
-    steps = []
+    steps: list = list(cancellations)
+    cancelled = [step.row for step in cancellations]
     for relation in Membership._meta.related_objects:
-        steps += _plan_related_rows(relation, survivor, other)
+        steps += _plan_related_rows(relation, survivor, other, cancelled)
     collision = ConflictNotice(
-        "Une seule adhésion est conservée, avec les cotisations et les signatures des deux."
+        "Une seule adhésion est conservée, avec les signatures des deux et une cotisation par année."
     )
     moved = [row for row in sides.absorbed_rows if row not in (survivor, other)]
     steps.append(DropStep(other, into=survivor))
-    changes = {"organisation_id": sides.survivor.pk} | _get_merged_status_fields(survivor, other)
-    steps.append(ChangeStep(survivor, changes))
+    steps.append(ChangeStep(survivor, {"organisation_id": sides.survivor.pk}))
+    # It may now have all the signatures that it needs.
+    steps.append(
+        ServiceStep(
+            survivor, "Conservée", lambda user: refresh_status(lock_membership(survivor)), is_last=True
+        )
+    )
     if moved:
         steps.append(MoveStep(moved))
     steps.append(collision)
     return steps
 
 
-def _plan_related_rows(relation: ForeignObjectRel, survivor: Membership, other: Membership) -> list:
+def _plan_related_rows(
+    relation: ForeignObjectRel, survivor: Membership, other: Membership, cancelled: Collection[Model]
+) -> list:
     """Return the merge steps for one related table.
 
     Of two duplicates, the one that has a call or a proof is kept. If both have, the merge is blocked.
+
+    Args:
+        cancelled: The dues whose call the merge cancels first.
     """
     model = relation.related_model
     changes = {"membership_id": survivor.pk}
@@ -117,9 +130,9 @@ def _plan_related_rows(relation: ForeignObjectRel, survivor: Membership, other: 
     steps: list[DropStep | ChangeStep | MergeObstacle] = []
     for row in other_rows:
         duplicate = rows_by_key.get(get_key(row))
-        if duplicate and _is_disposable(row):
+        if duplicate and duplicate not in cancelled and (row in cancelled or _is_disposable(row)):
             steps.append(DropStep(row, into=duplicate))
-        elif duplicate and not _is_disposable(duplicate):
+        elif duplicate and duplicate not in cancelled and not _is_disposable(duplicate):
             steps.append(
                 MergeObstacle(
                     f"« {row} » existe dans les deux adhésions, avec un appel ou une preuve. Mettez fin "
@@ -142,14 +155,3 @@ def _is_disposable(row: Model) -> bool:
         and not getattr(row, "scan", "")
         and not any(find_referencing_models(type(row), [row.pk]))
     )
-
-
-def _get_merged_status_fields(survivor: Membership, other: Membership) -> dict:
-    """Return the surviving membership's status fields, counting the signatures of both."""
-    facts = [DatedEvent(event.kind, event.on) for event in survivor.events.all()]
-    signatures = Signature.objects.filter(membership__in=[survivor, other]).order_by("-signed_on")
-    # In descending order, the earliest signature of each text comes last, so it is the one the dict keeps.
-    signed = dict(signatures.values_list("text__kind", "signed_on"))
-    required = () if survivor.signatures_waived else MembershipRules.current().required_texts
-    state = compute_membership_state(facts, signed, today(), required)
-    return {"status": state.status, "active_from": state.active_from, "ended_on": state.ended_on}

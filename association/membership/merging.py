@@ -8,7 +8,11 @@ from association.membership import merged_memberships
 from association.membership.joining.services.applications import APPLICATION_SOURCE
 from association.membership.models import Membership
 from association.membership.representatives.merged_representatives import merge_representatives
-from association.membership.representatives.services import get_unexpired_terms, notify_previous_holders
+from association.membership.representatives.services import (
+    get_told_of_merge,
+    get_unexpired_terms,
+    notify_previous_holders,
+)
 from association.membership.rules.lifecycle import Status
 from association.merging import registry
 from association.merging.registry import (
@@ -334,8 +338,7 @@ registry.register(
         snapshot=lambda survivor, absorbed: get_unexpired_terms([survivor.pk, absorbed.pk]),
         after_merge=lambda survivor, before: notify_previous_holders(before, merged_into=survivor.pk),
         after_undo=lambda survivor, absorbed, before, merged_at: notify_previous_holders(before),
-        notification_text="Si l’une des deux est ou a été membre, son représentant titulaire "
-        "est prévenu par e-mail.",
+        get_told=get_told_of_merge,
         select_related=("type", "parent", "department"),
     )
 )

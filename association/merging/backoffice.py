@@ -20,7 +20,8 @@ from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 from association.merging import registry
 from association.merging.models import Merge, PossibleDuplicate
 from association.merging.services import possible_duplicates
-from association.merging.services.columns import deserialize_values, state_hash
+from association.merging.services.columns import deserialize_values
+from association.merging.services.holdings import list_held_rows
 from association.merging.services.lookups import (
     get_possible_duplicates,
     order_by_completeness,
@@ -271,7 +272,8 @@ class CompareView(BaseMergingView):
             "absorbed": summaries[self.absorbed.pk],
             "plan": plan,
             "others": others,
-            "expected_hash": state_hash(self.survivor, self.absorbed),
+            "expected_hash": plan.hash,
+            "held_rows": list_held_rows(plan, self.request.user),
             "error_message": self.error_message,
             "swapped": reverse(
                 "merging_compare", args=[self.kind.labels.slug, self.absorbed.pk, self.survivor.pk]
@@ -367,8 +369,8 @@ class UndoView(BaseMergingView):
     def post(self, request, *args, **kwargs):
         try:
             restored = undo(merge=self.merge, user=request.user)
-        except UndoBlockedError:
-            messages.error(request, "Cette fusion n’a pas été annulée.")
+        except UndoBlockedError as error:
+            messages.error(request, f"Cette fusion n’a pas été annulée. {error}")
             return self.render_to_response(self.get_context_data())
         messages.success(request, f"« {restored} » est de nouveau une fiche distincte.")
         return redirect(get_record_detail_url(self.kind, restored.pk))

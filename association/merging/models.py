@@ -88,10 +88,14 @@ class Merge(models.Model):
         if not self.has_details:
             return self.journal or {}
         journal = cast(dict, self.journal)
-        return journal | {
-            "entries": [entry for entry in journal["entries"] if get_field_names(entry["model"])],
-            "row_hashes": [hashes for hashes in journal["row_hashes"] if get_field_names(hashes[0])],
-        }
+        return (
+            {"services": [], "message_ids": []}
+            | journal
+            | {
+                "entries": [entry for entry in journal["entries"] if get_field_names(entry["model"])],
+                "row_hashes": [hashes for hashes in journal["row_hashes"] if get_field_names(hashes[0])],
+            }
+        )
 
     @property
     def has_details(self) -> bool:

@@ -81,6 +81,7 @@ class MergeRelation:
         related: The select_related paths that the plan's messages need.
         get_undo_blocker: get_undo_blocker(rows, merge) returns a French message if the surviving record's
             rows block an undo.
+        undo_service: undo_service(undo_data, user) takes back a ServiceStep, once the records are apart.
     """
 
     model: str
@@ -92,6 +93,7 @@ class MergeRelation:
     plural: str = ""
     related: tuple[str, ...] = ()
     get_undo_blocker: Callable | None = None
+    undo_service: Callable | None = None
 
     @property
     def model_class(self) -> type[Model]:
@@ -150,7 +152,7 @@ class MergeableModel:
             verified. In a conflict, the values of the better verified record are proposed.
         unwatched: The columns whose later change does not block an undo.
         undo_advice: French advice on what staff can do when a merge cannot be undone.
-        notification_text: French text that says who is notified of a merge.
+        get_told: get_told(survivor, absorbed) returns the people and addresses that after_merge writes to.
     """
 
     label: str
@@ -172,7 +174,7 @@ class MergeableModel:
     select_related: tuple[str, ...] = ()
     unwatched: tuple[str, ...] = ()
     undo_advice: str = ""
-    notification_text: str = ""
+    get_told: Callable = lambda survivor, absorbed: []
 
     @property
     def model(self) -> type[Model]:
@@ -182,6 +184,7 @@ class MergeableModel:
 _mergeables: dict[str, MergeableModel] = {}
 _relations: dict[str, list[MergeRelation]] = {}
 _generic_relations: list[MergeRelation] = []
+_final_plans: list[Callable] = []
 _ignored_columns: dict[tuple[str, str], str] = {}
 
 
@@ -204,6 +207,18 @@ def register_relations(label: str, *relations: MergeRelation) -> None:
 def register_relations_to_any_record(*relations: MergeRelation) -> None:
     """Register tables whose generic reference may point to any mergeable model."""
     _generic_relations.extend(relations)
+
+
+def register_final_plan(plan: Callable) -> None:
+    """Register plan(merge_plan), which returns more steps once those of every relation are known.
+
+    It is for a table that refers to the rows of other tables, which the merge may delete or change.
+    """
+    _final_plans.append(plan)
+
+
+def get_final_plans() -> list[Callable]:
+    return list(_final_plans)
 
 
 def register_ignored_column(model: str, field: str, reason: str) -> None:

@@ -2,21 +2,43 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+import re
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import Self
+from typing import Any, Self
 
-from django.db.models import Model
+from django.core.exceptions import ImproperlyConfigured
+from django.db.models import DecimalField, Model
 
 from association.merging import rules
+from association.merging.services.columns import get_columns
+
+#: The names of the columns that say where a row stands. Like amounts, only the row's own service writes them.
+STATE_COLUMN_PATTERN = re.compile(
+    r"state|status|is_active|active_from|published|(cancelled|ended|left|removed|revoked|withdrawn)_(at|on)"
+)
+END_COLUMNS = ("end_on", "end_reason")
+
+
+def check_writes_no_state(row: Model, changes: dict, joins_periods: bool) -> None:
+    """Raise ImproperlyConfigured if a step would write a state, an end or an amount without its service."""
+    for column in get_columns(type(row), changes):
+        is_end = column.name in END_COLUMNS and not joins_periods
+        if is_end or isinstance(column, DecimalField) or STATE_COLUMN_PATTERN.fullmatch(column.name):
+            raise ImproperlyConfigured(f"A merge must not write {column}: use a ServiceStep.")
 
 
 @dataclass
 class MoveStep:
-    """A step that points rows at the survivor. changes is {column: value} for other columns to set."""
+    """A step that points rows at the survivor. See ChangeStep for the other attributes."""
 
     rows: list
     changes: dict = field(default_factory=dict)
+    joins_periods: bool = False
+
+    def __post_init__(self) -> None:
+        for row in self.rows[:1]:
+            check_writes_no_state(row, self.changes, self.joins_periods)
 
 
 @dataclass
@@ -24,12 +46,18 @@ class ChangeStep:
     """A step that changes the values of a row, whichever record it belongs to.
 
     Attributes:
+        changes: {column: value}. A state, an end or an amount is refused.
         watched: The columns whose later change blocks an undo. None means all of them.
+        joins_periods: Whether the dates only share out, without overlap, the days that the two records held.
     """
 
     row: Model
     changes: dict
     watched: tuple[str, ...] | None = None
+    joins_periods: bool = False
+
+    def __post_init__(self) -> None:
+        check_writes_no_state(self.row, self.changes, self.joins_periods)
 
     @classmethod
     def only(cls, row: Model, **changes: object) -> Self:
@@ -58,6 +86,45 @@ class AddStep:
     """A step that inserts a row. An undo deletes it."""
 
     row: Model
+
+
+@dataclass(frozen=True)
+class ServiceResult:
+    """What an undo must know of a ServiceStep. It is stored in the journal, so it names nobody.
+
+    Attributes:
+        undo_data: JSON for the `undo_service` of the relation.
+        undo_refusal: If something was issued, the French sentences that say so and name the correcting step.
+    """
+
+    undo_data: Any = None
+    undo_refusal: str = ""
+
+
+@dataclass
+class ServiceStep:
+    """A step that calls a service of the row's own app, with its money, documents and e-mails.
+
+    These steps come first. The plan is then computed again, so that what they issued moves too, and must no
+    longer ask for them.
+
+    Attributes:
+        label: What happens to the row, in a few French words.
+        apply: apply(user) calls the service. If it returns a ServiceResult, an undo follows it. Otherwise an
+            undo puts back the columns of the row.
+        notice: The French sentences to read first. The merge is refused if they have changed since.
+        told: The people, organisations and addresses that the service writes to.
+        issues_document: Whether it issues something, after which the merge cannot be undone.
+        is_last: Call the service once the rows have moved instead.
+    """
+
+    row: Model
+    label: str
+    apply: Callable[[Any], object]
+    notice: str = ""
+    told: Sequence[Model | str | None] = ()
+    issues_document: bool = False
+    is_last: bool = False
 
 
 @dataclass
@@ -188,7 +255,7 @@ def get_period_steps(
     survivor_ids = {row.pk for row in sides.survivor_rows}
     drops = [DropStep(row, into=period.row) for period in merged_periods for row in period.dropped]
     changed = [
-        ChangeStep(period.row, period.changes)
+        ChangeStep(period.row, period.changes, joins_periods=True)
         for period in merged_periods
         if period.changes and period.row.pk in survivor_ids
     ]
@@ -196,7 +263,7 @@ def get_period_steps(
         period.row for period in merged_periods if period.row.pk not in survivor_ids and not period.changes
     ]
     moves = [
-        MoveStep([period.row], period.changes)
+        MoveStep([period.row], period.changes, joins_periods=True)
         for period in merged_periods
         if period.row.pk not in survivor_ids and period.changes
     ]

@@ -22,12 +22,14 @@ from association.merging.steps import (
     MergeObstacle,
     MergeSides,
     MoveStep,
+    ServiceStep,
     drop_duplicates,
     get_period_steps,
     merge_periods,
     move_all_rows,
 )
 from association.people.merging_accounts import (
+    get_told_of_merge,
     handle_merge_undone,
     notify_of_merge,
     plan_account_and_link_steps,
@@ -35,6 +37,7 @@ from association.people.merging_accounts import (
 )
 from association.people.models import Affiliation, Person, PersonEmail
 from association.people.rules.duplicates import REASON_LABELS
+from association.people.services.account_detaching import unpublish_profile
 from association.people.services.departures import get_email_before_departure
 from association.people.services.duplicates import find_duplicates
 from cms.core.dated import active_on_q
@@ -349,10 +352,7 @@ def plan_profile_merge(sides: MergeSides) -> list:
     remaining = next(iter(sides.survivor_rows or sides.absorbed_rows), None)
     if remaining is None or remaining.person_id != get_closed_unverified_pk(sides) or not remaining.published:
         return steps
-    unpublish = {"published": False}
-    if sides.survivor_rows:
-        return [*steps, ChangeStep(remaining, unpublish)]
-    return [MoveStep([remaining], unpublish)]
+    return [ServiceStep(remaining, "Retirée du site", lambda user: unpublish_profile(remaining)), *steps]
 
 
 MERGE_RELATIONS = (
@@ -463,8 +463,7 @@ registry.register(
         verification_rank=get_trust_rank,
         select_related=("user",),
         unwatched=("profile_confirmed_on", "links_revoked_at", "last_used_at", "updated_at"),
-        notification_text="Si le réseau a déjà écrit à l’une des deux fiches, "
-        "la personne est prévenue par e-mail.",
+        get_told=get_told_of_merge,
         undo_advice="Si la fiche est reliée au compte de quelqu’un d’autre, utilisez « Détacher ce "
         "compte » sur "
         "la fiche.",

@@ -10,9 +10,9 @@ from django.contrib.contenttypes.models import ContentType
 from django.db.models import QuerySet
 
 from association.merging.steps import (
-    ChangeStep,
     ConflictNotice,
     MergeObstacle,
+    ServiceStep,
 )
 from association.people.models import Person, PersonEmail, User
 from association.people.services import account_names, staff
@@ -55,7 +55,7 @@ def plan_account_merge(survivor: Person, absorbed: Person, compared: dict) -> li
         *check_account_takeover(owner, other),
     ]
     if closed.is_active:
-        steps.append(ChangeStep.only(closed, is_active=False))
+        steps.append(ServiceStep(closed, "Fermé", lambda user: staff.deactivate_account(closed, user)))
     return steps
 
 
@@ -112,8 +112,20 @@ def _get_account_emails(*people: Person) -> set[str]:
     return {person.user.email for person in people if person.user}
 
 
+def get_told_of_merge(survivor: Person, absorbed: Person) -> list[str | None]:
+    """Return the addresses that `notify_of_merge()` writes to."""
+    addresses = [survivor.preferred_email, absorbed.preferred_email]
+    accounts = sorted(_get_account_emails(survivor, absorbed))
+    if len(accounts) > 1:
+        return [*addresses, *accounts]
+    if accounts or _get_messages_to(survivor).exists() or _get_messages_to(absorbed).exists():
+        return addresses
+    is_replaced = survivor.preferred_email not in (None, absorbed.preferred_email)
+    return [absorbed.preferred_email] if is_replaced else []
+
+
 def notify_of_merge(survivor: Person, before: EmailSnapshot) -> None:
-    """Notify the people affected by a merge, and sign out the account that it closed.
+    """Notify the people affected by a merge.
 
     Whoever has the account, the mailbox or a personal link of one record can now act for both, so both sides
     are notified. The notice about links is skipped if neither record was ever sent an e-mail, which is common
@@ -133,9 +145,6 @@ def notify_of_merge(survivor: Person, before: EmailSnapshot) -> None:
         notify_account_linked(survivor)
         account_names.sync_account_name(user=survivor.user)
         for closed_email in before.account_emails - {survivor.user.email}:
-            account = User.objects.get(email=closed_email)
-            staff.end_sessions(user=account)
-            security_log.record(SecurityEvent.Kind.ACCOUNT_CLOSED, user=account)
             send_account_notice(
                 survivor,
                 survivor.user.email,

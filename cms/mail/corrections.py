@@ -36,17 +36,21 @@ def _note_message(instance: Message, created: bool, **kwargs: object) -> None:
         messages.append(instance)
 
 
-def correct_messages(message_ids: Collection[int], *, told: Collection[str], user: User | None) -> None:
+def correct_messages(
+    message_ids: Collection[int], *, told: Collection[str], user: User | None, follows_recipient: bool = True
+) -> None:
     """Cancel those of the e-mails that have not left, and send one correction to each reader of the others.
 
     Args:
         told: The addresses that need no correction, because the undo has just written to them.
+        follows_recipient: Write to a person's present address, rather than to the one of the e-mail.
     """
     messages = Message.objects.filter(pk__in=message_ids).exclude(state__in=[State.CANCELLED, State.REJECTED])
     outcome = apply_to_each(messages.order_by("pk"), lambda message: cancel(message=message, user=user))
     by_reader = defaultdict(list)
     for message, _ in outcome.refused:
-        by_reader[_get_reader(message)].append(message)
+        recipient, address = _get_reader(message)
+        by_reader[recipient, address if follows_recipient else message.address].append(message)
     for (recipient, address), sent in by_reader.items():
         if address and address not in told:
             queue_email(

@@ -1,51 +1,113 @@
 """The handling of registrations when two people or two organisations are merged."""
 
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from association.finance.recipients import get_invoice_recipient
 from association.merging import registry
 from association.merging.registry import MergeRelation
-from association.merging.steps import ChangeStep, ConflictNotice, MoveStep
+from association.merging.steps import MergeSides, ServiceResult, ServiceStep, move_all_rows
+from cms.core.french import french_date
+from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
+from training.registration.services import duplicates
 
-#: When a person has two registrations for a session, the one whose state comes first here is kept.
+if TYPE_CHECKING:
+    from association.people.models import User
+
+#: Of two registrations that are equally attended and paid, the one whose state comes first here is kept.
 STATE_PRIORITY = (
     State.ATTENDED, State.ABSENT, State.CONFIRMED, State.OFFERED, State.WAITING, State.PENDING,
 )  # fmt: skip
 
-#: These fields are cleared when a registration is cancelled.
-SEAT_FIELDS = ("seat", "offered_until", "offered_to_all_at")
+UNDO_REFUSAL = (
+    "La fusion a annulé par un avoir la facture d’une inscription en double ({number}). S’il s’agit de deux "
+    "personnes, créez de nouveau la fiche de la seconde, puis inscrivez-la à cette session."
+)
 
 
-def merge_registrations(sides):
-    """Return the merge steps that leave the person with one active registration per session.
-
-    The most advanced registration stays. The other is cancelled but keeps its supporting records. In a tie,
-    that of the recognised person stays, because anybody could have registered a namesake.
-    """
+def merge_registrations(sides: MergeSides) -> list:
+    """Return the merge steps that leave the person with one active registration per session."""
     survivor_by_session = {
         row.session_id: row for row in sides.survivor_rows if row.state not in State.withdrawn()
     }
-    moved = []
     steps = []
     for row in sides.absorbed_rows:
-        other = survivor_by_session.get(row.session_id) if row.state not in State.withdrawn() else None
-        if other is None:
-            moved.append(row)
-            continue
-        to_cancel = max(
-            row,
-            other,
-            key=lambda registration: (
-                STATE_PRIORITY.index(registration.state),
-                registration.person.has_unverified_identity,
-            ),
+        other = survivor_by_session.get(row.session_id)
+        if other and row.state not in State.withdrawn():
+            duplicate, kept = sorted([row, other], key=_get_rank)
+            steps.append(_plan_cancellation(duplicate, kept))
+    return [*steps, *move_all_rows(sides)]
+
+
+def _get_rank(registration: Registration) -> tuple:
+    """Return a key that is highest for the one to keep: attended, then paid, then advanced, then invoiced.
+
+    In a tie, that of the recognised person stays, because anybody could have registered a namesake.
+    """
+    invoice = duplicates.get_seat_invoice(registration)
+    return (
+        registration.state == State.ATTENDED or bool(registration.get_attended_slots()),
+        bool(invoice and invoice.paid and not invoice.outstanding),
+        bool(invoice and invoice.paid),
+        -STATE_PRIORITY.index(registration.state),
+        invoice is not None,
+        not registration.participant.has_unverified_identity,
+    )
+
+
+def _plan_cancellation(duplicate: Registration, kept: Registration) -> ServiceStep:
+    session = duplicate.session
+    sentences = [
+        f"Deux inscriptions à « {session} ». Celle {_describe(kept)} est conservée, et celle "
+        f"{_describe(duplicate)} est annulée."
+    ]
+    told = []
+    if not session.has_ended():
+        told.append(duplicate.participant.preferred_email)
+    invoice = duplicates.get_seat_invoice(duplicate)
+    if invoice:
+        sentences.append(f"Un avoir annule cette place sur la facture {invoice.number}.")
+        recipient = get_invoice_recipient(invoice)
+        told.append(recipient.address if recipient else None)
+        kept_invoice = duplicates.get_seat_invoice(kept)
+        is_carried = (
+            kept_invoice and kept_invoice.outstanding and duplicates.have_same_payer(invoice, kept_invoice)
         )
-        steps += [
-            ChangeStep(to_cancel, {"state": State.CANCELLED.value, **dict.fromkeys(SEAT_FIELDS)}),
-            ConflictNotice(f"Deux inscriptions à « {row.session} » : une seule est conservée."),
-        ]
-        moved.append(row)
-    if moved:
-        steps.append(MoveStep(moved))
-    return steps
+        if invoice.paid:
+            sentences.append(
+                "Son paiement règle l’autre." if is_carried else "Son paiement est à rembourser."
+            )
+    if duplicate.holds_seat and not session.has_started():
+        sentences.append("La place libérée est proposée à la liste d’attente, s’il y en a une.")
+    return ServiceStep(
+        duplicate,
+        "En double : annulée, avec un avoir" if invoice else "En double : annulée",
+        partial(_cancel, duplicate, kept),
+        notice=" ".join(sentences),
+        told=told,
+        issues_document=invoice is not None,
+    )
+
+
+def _describe(registration: Registration) -> str:
+    facts = [f"fiche {registration.participant.reference}", registration.get_state_display().lower()]
+    if invoice := duplicates.get_seat_invoice(registration):
+        facts.append("à payer" if invoice.outstanding else "réglée")
+    return f"du {french_date(registration.asked_at)} ({', '.join(facts)})"
+
+
+def _cancel(duplicate: Registration, kept: Registration, user: User | None) -> ServiceResult:
+    if invoice := duplicates.cancel_duplicate(registration=duplicate, kept=kept, user=user):
+        return ServiceResult(undo_refusal=UNDO_REFUSAL.format(number=invoice.number))
+    return ServiceResult({"registration": duplicate.pk, "state": duplicate.state})
+
+
+def restore_registration(undo_data: dict, user: User | None) -> None:
+    if registration := Registration.objects.filter(pk=undo_data["registration"]).first():
+        duplicates.restore_duplicate(registration=registration, state=undo_data["state"], user=user)
 
 
 labels = {"singular": "inscription à une formation", "plural": "inscriptions à des formations"}
@@ -56,6 +118,7 @@ registry.register_relations(
         "person",
         merge_registrations,
         related=("session__course", "person"),
+        undo_service=restore_registration,
         **labels,
     ),
 )

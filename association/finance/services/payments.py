@@ -182,6 +182,13 @@ def carry_payment_over(*, payment: Payment, invoice: Invoice, user: User | None 
     posting.post_reallocation(payment, changes, today())
 
 
+def carry_payments_over(*, payment_ids: Sequence[int], invoice: Invoice, user: User | None = None) -> None:
+    """Apply `carry_payment_over()` to those of some payments that have a credit, until it is settled."""
+    for payment in Payment.objects.filter(pk__in=payment_ids).unallocated().order_by("received_on", "pk"):
+        if Invoice.objects.filter(pk=invoice.pk).unpaid().exists():
+            carry_payment_over(payment=payment, invoice=invoice, user=user)
+
+
 @transaction.atomic
 def refund_payment(
     *,

@@ -50,11 +50,11 @@ def merge_representatives(
             changes["decision"] = inherited_decisions[key]
         adds += [AddStep(_build_row(row, piece, sides, merging_people)) for piece in others]
         if key not in survivor_ids:
-            moves.append(MoveStep([row], changes))
+            moves.append(MoveStep([row], changes, joins_periods=True))
         elif changes and row.kind == DEPUTY:
-            shorter.append(ChangeStep(row, changes))
+            shorter.append(ChangeStep(row, changes, joins_periods=True))
         elif changes:
-            longer.append(ChangeStep(row, changes))
+            longer.append(ChangeStep(row, changes, joins_periods=True))
     # This order satisfies the database constraints at every step: deputies' terms are shortened first, then
     # holders' terms are extended, then the other rows are moved or added.
     notices = [

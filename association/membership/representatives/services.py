@@ -119,6 +119,12 @@ def notify_of_suspension(organisation: Organisation, day: date) -> None:
         )
 
 
+def get_told_of_merge(survivor: Organisation, absorbed: Organisation) -> list[Person]:
+    """Return the representatives to whom `notify_previous_holders()` writes when two records are merged."""
+    terms = get_unexpired_terms([survivor.pk, absorbed.pk])
+    return [row.person for rows in terms.values() for row in _select_representatives_to_notify(rows)]
+
+
 def _select_representatives_to_notify(rows: list[Representative]) -> list[Representative]:
     """Return today's holder if they have an e-mail address, or else every representative who has one.
 

@@ -4,13 +4,23 @@ It stores the previous values of the changed columns of an updated row, and all 
 Other columns are stored only as hashes, which an undo uses to detect later changes.
 """
 
+from __future__ import annotations
+
 from collections.abc import Collection, Iterable, Sequence
+from dataclasses import asdict
 from itertools import groupby
+from typing import TYPE_CHECKING
 
 from django.apps import apps
 from django.db.models import Model
 
 from association.merging.services.columns import deserialize_values, serialize_row, value_hashes
+from association.merging.steps import ServiceResult, ServiceStep
+
+if TYPE_CHECKING:
+    from django.contrib.auth.models import AbstractUser
+
+    from association.merging.registry import MergeRelation
 
 CHANGE = "change"
 DROP = "drop"
@@ -22,6 +32,8 @@ class UndoJournal:
 
     def __init__(self) -> None:
         self.entries: list[dict] = []
+        #: The result of each ServiceStep that an undo takes back through a service, or cannot take back.
+        self.services: list[dict] = []
         self._watched: dict[tuple[str, int], tuple[str, ...] | None] = {}
         self._covering: set[tuple[str, int]] = set()
 
@@ -39,6 +51,20 @@ class UndoJournal:
             )
             self._watched[model._meta.label_lower, row.pk] = watched
         model._base_manager.filter(pk__in=[row.pk for row in rows]).update(**values)
+
+    def call(self, relation: MergeRelation, step: ServiceStep, user: AbstractUser | None) -> None:
+        """Call a service, and record its result or else the columns that it changed in the step's row."""
+        rows = type(step.row)._base_manager.filter(pk=step.row.pk)
+        before = serialize_row(rows.get())
+        result = step.apply(user)
+        if isinstance(result, ServiceResult):
+            self.services.append({"relation": relation.code, **asdict(result)})
+            return
+        after = serialize_row(rows.get())
+        if changed := {name: value for name, value in before.items() if value != after[name]}:
+            label = step.row._meta.label_lower
+            self.entries.append({"action": CHANGE, "model": label, "pk": step.row.pk, "before": changed})
+            self._watched.setdefault((label, step.row.pk), tuple(changed))
 
     def drop(self, row: Model, into: Model | None = None, covered_by: Iterable[Model] = ()) -> None:
         """Delete a row. See steps.DropStep for into and covered_by."""

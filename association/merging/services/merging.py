@@ -12,13 +12,14 @@ from django.db.models import ForeignObjectRel, Max, Model
 from association.merging.models import Merge
 from association.merging.registry import MergeableModel, MergeRelation, get_mergeable, get_relations
 from association.merging.services import possible_duplicates
-from association.merging.services.columns import get_columns, state_hash
+from association.merging.services.columns import get_columns
 from association.merging.services.journal import UndoJournal
 from association.merging.services.plan import MergePlan, get_final_values, plan_merge
 from association.merging.steps import AddStep, ChangeStep, DropStep, MoveStep
 from cms.backoffice.changes import get_related_label
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.mail.corrections import collect_messages
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -46,7 +47,7 @@ def merge(
         model: A mergeable model class or its label.
         chosen: {field code: "survivor", "absorbed" or "both"}. Omitted fields take the proposed value
             (services.plan).
-        expected_hash: The state_hash() of the two records as the user saw them.
+        expected_hash: The `MergePlan.hash` of the preview that the user saw.
 
     Raises:
         BusinessRuleError: A rule or a constraint blocks the merge, or the records no longer match the hash.
@@ -54,12 +55,10 @@ def merge(
     """
     mergeable = get_mergeable(model)
     survivor, absorbed = get_record_pair(mergeable, survivor_id, absorbed_id, lock=True)
-    if expected_hash and expected_hash != state_hash(survivor, absorbed):
-        raise BusinessRuleError("Une des deux fiches vient d’être modifiée : relisez la comparaison.")
     plan = plan_merge(mergeable, survivor, absorbed, chosen)
-    if plan.obstacles:
-        raise BusinessRuleError(" ".join(plan.obstacles))
-    changes = get_final_values(plan)
+    if expected_hash and expected_hash != plan.hash:
+        raise BusinessRuleError("Une des deux fiches vient d’être modifiée : relisez la comparaison.")
+    _check_no_obstacle(plan)
     snapshot = mergeable.snapshot(survivor, absorbed)
     merge_row = Merge.objects.create(
         content_type=ContentType.objects.get_for_model(mergeable.model),
@@ -67,22 +66,50 @@ def merge(
         absorbed_id=absorbed.pk,
         merged_by_id=user.pk if user else None,
     )
-    _log_merge(merge_row, survivor, absorbed, changes, user)
     journal = UndoJournal()
-    try:
-        with transaction.atomic():
-            apply_plan(plan, changes, journal)
-    except IntegrityError:
-        raise BusinessRuleError(CONFLICT_MESSAGE) from None
-    mergeable.after_merge(mergeable.model._base_manager.get(pk=survivor.pk), snapshot)
+    with collect_messages() as messages:
+        plan = _call_first_services(plan, journal, user)
+        changes = get_final_values(plan)
+        _log_merge(merge_row, survivor, absorbed, changes, user)
+        try:
+            with transaction.atomic():
+                apply_plan(plan, changes, journal)
+        except IntegrityError:
+            raise BusinessRuleError(CONFLICT_MESSAGE) from None
+        for relation, step in plan.services:
+            journal.call(relation, step, user)
+        mergeable.after_merge(mergeable.model._base_manager.get(pk=survivor.pk), snapshot)
     merge_row.journal = {
         "entries": journal.entries,
+        "services": journal.services,
+        "message_ids": [message.pk for message in messages],
         "row_hashes": journal.get_row_hashes(),
         "max_pks": {relation.code: get_max_pk(relation) for relation in get_relations(mergeable.model)},
         "possible_duplicates": possible_duplicates.update_after_merge(merge_row, user),
     }
     merge_row.save(update_fields=["journal"])
     return merge_row
+
+
+def _check_no_obstacle(plan: MergePlan) -> None:
+    if plan.obstacles:
+        raise BusinessRuleError(" ".join(plan.obstacles))
+
+
+def _call_first_services(plan: MergePlan, journal: UndoJournal, user: AbstractUser | None) -> MergePlan:
+    """Call the services that come before the rows move, and return the plan of what is left to do."""
+    services = [(relation, step) for relation, step in plan.services if not step.is_last]
+    if not services:
+        return plan
+    for relation, step in services:
+        journal.call(relation, step, user)
+    records = get_record_pair(plan.mergeable, plan.survivor.pk, plan.absorbed.pk)
+    taken = {comparison.merge_field.code: comparison.taken for comparison in plan.compared}
+    plan = plan_merge(plan.mergeable, *records, taken)
+    _check_no_obstacle(plan)
+    if not all(step.is_last for _, step in plan.services):
+        raise BusinessRuleError(CONFLICT_MESSAGE)
+    return plan
 
 
 def get_record_pair(

@@ -10,10 +10,23 @@ from django.utils import timezone
 
 from association.custom_fields.models import CustomField, CustomFieldSet
 from association.custom_fields.rules import update_values
-from association.merging.registry import MergeableModel, MergeField, MergeRelation, get_relations
+from association.merging.registry import (
+    MergeableModel,
+    MergeField,
+    MergeRelation,
+    get_final_plans,
+    get_relations,
+)
 from association.merging.rules import is_empty
-from association.merging.services.columns import get_attname, get_columns
-from association.merging.steps import ConflictNotice, MergeObstacle, MergeSides, MoveStep, move_all_rows
+from association.merging.services.columns import get_attname, get_columns, state_hash, value_hash
+from association.merging.steps import (
+    ConflictNotice,
+    MergeObstacle,
+    MergeSides,
+    MoveStep,
+    ServiceStep,
+    move_all_rows,
+)
 from cms.backoffice.display import display_value
 from cms.core.modules import describe_modules_to_enable
 
@@ -68,6 +81,28 @@ class MergePlan:
     def conflicts(self) -> list[FieldComparison]:
         return [comparison for comparison in self.compared if comparison.is_conflict]
 
+    @property
+    def services(self) -> list[tuple[MergeRelation, ServiceStep]]:
+        return [(relation, step) for relation, step in self.steps if isinstance(step, ServiceStep)]
+
+    @property
+    def issues_document(self) -> bool:
+        return any(step.issues_document for _, step in self.services)
+
+    @property
+    def hash(self) -> str:
+        """A hash of the two records and of what the services will do, which the form sends back."""
+        records = state_hash(self.survivor, self.absorbed)
+        notices = [step.notice for _, step in self.services if step.notice]
+        return records + value_hash(notices) if notices else records
+
+    def get_told(self) -> list[str]:
+        """Return the name or the address of everybody to whom the merge writes."""
+        told = list(self.mergeable.get_told(self.survivor, self.absorbed))
+        for _, step in self.services:
+            told += step.told
+        return list(dict.fromkeys(map(str, filter(None, told))))
+
     def get_moved_row_counts(self) -> list[tuple[int, str]]:
         """Return (count, French name) for the rows that move to the surviving record: (3, "postes")."""
         counts: dict[MergeRelation, int] = {}
@@ -121,6 +156,8 @@ def plan_merge(
         _add_steps(plan, relation, relation.plan(sides))
     extra_steps = mergeable.extra_steps(survivor, absorbed, by_code)
     _add_steps(plan, MergeRelation(mergeable.label, ""), extra_steps)
+    for final_plan in get_final_plans():
+        _add_steps(plan, MergeRelation(mergeable.label, ""), list(final_plan(plan)))
     return plan
 
 
@@ -144,6 +181,8 @@ def _add_steps(plan: MergePlan, relation: MergeRelation, steps: Iterable) -> Non
             plan.collisions.append(step.message)
         else:
             plan.steps.append((relation, step))
+            if isinstance(step, ServiceStep) and step.notice:
+                plan.collisions.append(step.notice)
 
 
 def compare_field(

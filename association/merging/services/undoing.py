@@ -21,6 +21,8 @@ from cms.backoffice.link_permissions import can_view_model
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
+from cms.mail.corrections import collect_messages, correct_messages
+from cms.mail.models import Message
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -52,6 +54,8 @@ class UndoPreview:
     added_counts: list = field(default_factory=list)
     #: The {column: value} of the restored record.
     record: dict = field(default_factory=dict)
+    #: The addresses that the merge wrote to.
+    told: list = field(default_factory=list)
 
 
 def preview_undo(merge: Merge) -> UndoPreview:
@@ -66,6 +70,8 @@ def preview_undo(merge: Merge) -> UndoPreview:
         if (entry["action"], entry["pk"]) == (DROP, merge.absorbed_id) and _is_merged_model(entry, merge)
     )
     result.record = absorbed["before"]
+    messages = Message.objects.filter(pk__in=merge.undo_data["message_ids"])
+    result.told = sorted(set(messages.values_list("address", flat=True)))
     touched = {(entry["model"], entry["pk"]) for entry in entries}
     for relation in get_relations(merge.record_model):
         if not relation.plural:
@@ -89,7 +95,7 @@ def undo(*, merge: Merge, user: AbstractUser) -> Model:
     """Undo a merge and return the restored record.
 
     The record gets back its pk and its timestamps. Rows added to the surviving record since the merge stay
-    with it.
+    with it. Whoever the merge wrote to gets a correction, unless the undo writes to them anyway.
 
     Raises:
         UndoBlockedError: Something blocks the undo. Nothing is changed.
@@ -125,8 +131,23 @@ def undo(*, merge: Merge, user: AbstractUser) -> Model:
     ).erase_values()
     for record in (survivor, absorbed):
         audit.record(record, "merging.undo", user=user, data=data)
-    mergeable.after_undo(survivor, absorbed, snapshot, merge.merged_at)
+    with collect_messages() as notices:
+        mergeable.after_undo(survivor, absorbed, snapshot, merge.merged_at)
+        _undo_services(journal["services"], merge, user)
+    # The two records may be two people, so each mailbox gets the correction of what it was sent.
+    told = {notice.address for notice in notices}
+    correct_messages(journal["message_ids"], told=told, user=user, follows_recipient=False)
     return absorbed
+
+
+def _undo_services(results: list[dict], merge: Merge, user: AbstractUser) -> None:
+    services = {relation.code: relation.undo_service for relation in get_relations(merge.record_model)}
+    for result in reversed(results):
+        if undo_service := services.get(result["relation"]):
+            try:
+                undo_service(result["undo_data"], user)
+            except BusinessRuleError as error:
+                raise UndoBlockedError([str(error)]) from None
 
 
 def get_undo_blockers(merge: Merge) -> list[str]:
@@ -135,6 +156,10 @@ def get_undo_blockers(merge: Merge) -> list[str]:
         return [ALREADY_UNDONE_MESSAGE]
     if not merge.has_details:
         return [JOURNAL_ERASED_MESSAGE]
+    if refusals := [
+        result["undo_refusal"] for result in merge.undo_data["services"] if result["undo_refusal"]
+    ]:
+        return refusals
     if later := _check_later_merges(merge):
         return later
     entries = merge.undo_data["entries"]

@@ -167,6 +167,12 @@ def count_audited_actions(person: Person) -> list[tuple[str, int]]:
     return [(audit.declared_actions[action], times) for action, times in counts]
 
 
+def unpublish_profile(profile: PublicProfile) -> None:
+    """Take off the site a profile that somebody else may have written."""
+    profile.published = False
+    profile.save(update_fields=["published"])  # Saving also removes it from the search index.
+
+
 def secure_reclaimed_person(person: Person) -> None:
     """Invalidate a person's personal links, unpublish their public profile and notify them.
 
@@ -174,7 +180,6 @@ def secure_reclaimed_person(person: Person) -> None:
     """
     Person.objects.filter(pk=person.pk).update(links_revoked_at=timezone.now())
     for profile in PublicProfile.objects.filter(person=person, published=True):
-        profile.published = False
-        profile.save(update_fields=["published"])  # Saving also removes it from the search index.
+        unpublish_profile(profile)
     if address := Person.objects.get(pk=person.pk).preferred_email:
         send_account_notice(person, address, "association/people/emails/record_recovered.html")

@@ -5,15 +5,19 @@ from decimal import Decimal
 
 import pytest
 
-from association.membership.dues.services.dues import call_due, exempt_due
+from association.finance.customer_accounts import Account
+from association.membership.dues.services.dues import call_due, cancel_duplicate_due, exempt_due
 from association.membership.models import Application, Due, Representative
 from association.membership.services.memberships import resign
+from association.merging.registry import get_mergeable
+from association.merging.services.plan import plan_merge
 from association.merging.services.undoing import undo
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.finance.factories import pay, set_finance_settings
 from tests.association.membership.application_helpers import create_confirmed_application, review_and_accept
 from tests.association.merging.test_services import absorb, create_two_organisations
+from tests.effects import record_effects
 
 pytestmark = pytest.mark.django_db
 
@@ -66,12 +70,42 @@ def test_application_does_not_replace_membership():
     assert survivor.memberships.get().status == "active"
 
 
-def test_memberships_both_paid_for_same_year_are_not_merged():
+@pytest.mark.parametrize(
+    ("paid", "has_left", "balance"),
+    [
+        ((False, False), False, (100, 0)),
+        ((False, True), False, (0, 0)),
+        ((True, True), False, (0, 100)),
+        ((False, False), True, (100, 0)),
+    ],
+)
+def test_two_calls_for_one_year_leave_one_debt(paid, has_left, balance):
     survivor, absorbed = create_two_organisations()
-    for organisation in (survivor, absorbed):
-        due(factories.create_member(organisation), 2026, paid=True)
-    with pytest.raises(BusinessRuleError, match="Mettez fin à l’une d’elles"):
-        absorb(survivor, absorbed)
+    for organisation, is_paid in zip((survivor, absorbed), paid, strict=True):
+        due(factories.create_member(organisation), 2026, paid=is_paid)
+    if has_left:
+        resign(membership=absorbed.memberships.get(), on=factories.today())
+    plan = plan_merge(get_mergeable(type(survivor)), survivor, absorbed)
+
+    with record_effects() as effects:
+        merge_record = absorb(survivor, absorbed)
+
+    assert "Un avoir annule" in plan.collisions[0]
+    assert not plan.obstacles
+    account = Account.of_dues().for_organisation(survivor)
+    assert (account.owed, account.credit) == balance
+    assert effects.actions.count("membership.exempt_due") == 1
+    with pytest.raises(BusinessRuleError, match="appelez sa cotisation"):
+        undo(merge=merge_record, user=None)
+
+
+def test_payment_of_the_cancelled_call_settles_the_other():
+    dues = [due(factories.create_member(), 2026) for _ in range(2)]
+    for row in dues:
+        row.refresh_from_db()
+    pay(dues[0].invoice)
+    cancel_duplicate_due(due=dues[0], kept=dues[1])
+    assert [row.state for row in Due.objects.with_balance().order_by("pk")] == ["credited", "paid"]
 
 
 def test_ended_membership_moves_to_surviving_record():

@@ -42,6 +42,8 @@ class RegistrationTransition(TextChoices):
     REPLACE = "replace", "Remplacer par un collègue"
     ATTEND = "attend", "Présence constatée"
     MISS = "miss", "Absence constatée"
+    MERGE = "merge", "Inscription en double annulée"
+    UNMERGE = "unmerge", "Inscription rétablie après une fusion"
 
 
 #: {transition: (source states, possible target states)}. Where there are two targets, the service chooses.
@@ -57,6 +59,9 @@ REGISTRATION_TRANSITIONS = {
     # These two follow from the attendance marks once the session is over. A correction switches between them.
     RegistrationTransition.ATTEND: (frozenset({State.CONFIRMED, State.ABSENT}), frozenset({State.ATTENDED})),
     RegistrationTransition.MISS: (frozenset({State.CONFIRMED, State.ATTENDED}), frozenset({State.ABSENT})),
+    # These two follow from the merge of two people, and from its undoing.
+    RegistrationTransition.MERGE: (frozenset(State) - State.withdrawn(), frozenset({State.CANCELLED})),
+    RegistrationTransition.UNMERGE: (frozenset({State.CANCELLED}), frozenset(State) - State.withdrawn()),
 }
 
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from decimal import Decimal
 from functools import partial
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from django.db import transaction
 from django.db.models import Q
@@ -106,7 +106,7 @@ def needs_phone_call(person: Person | None) -> bool:
 
 
 @transaction.atomic
-def notify(registration_id: int) -> Message | None:
+def notify(registration_id: int, **extra_context: Any) -> Message | None:
     """E-mail a person the state of their registration, unless they have already been notified.
 
     Without an e-mail address, `needs_notification` stays true until staff call (see mark_as_notified()).
@@ -131,6 +131,7 @@ def notify(registration_id: int) -> Message | None:
         "called" if registration.offered_to_all_at else registration.state,
         registration.change_count,
         previous_snapshot=registration.notified_snapshot,
+        **extra_context,
     )
 
 

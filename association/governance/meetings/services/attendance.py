@@ -267,14 +267,20 @@ def record_departure(*, participant: Participant, user: User | None = None) -> P
     current = participant.presences.filter(left_at=None).first()
     if current is None:
         return None
-    current.left_at = timezone.now()
-    current.save(update_fields=["left_at"])
-    officers.end_officer_roles(current.roles.filter(until=None), meeting, current.left_at)
+    end_presence(current, meeting, user)
+    return current
+
+
+def end_presence(presence: Presence, meeting: Meeting, user: User | None) -> None:
+    """End a presence now, whatever the state of the meeting. See `record_departure()`."""
+    participant = presence.participant
+    presence.left_at = timezone.now()
+    presence.save(update_fields=["left_at"])
+    officers.end_officer_roles(presence.roles.filter(until=None), meeting, presence.left_at)
     participant.voting_codes.all().delete()
     log_meeting_action(
-        meeting, "governance.leave", user, data={"presence": current.pk, "participant": participant.pk}
+        meeting, "governance.leave", user, data={"presence": presence.pk, "participant": participant.pk}
     )
-    return current
 
 
 @transaction.atomic

@@ -182,6 +182,13 @@ def end_proxy_locked(
     return bool(active)
 
 
+def end_duplicate_proxy(proxy: Proxy, user: User | None) -> None:
+    """End a proxy that a merge makes void. Nobody is told: its giver holds it, or the meeting is over."""
+    _end_proxies([proxy], Proxy.EndReason.REPLACED)
+    data = {"proxy": proxy.pk, "why": proxy.end_reason}
+    log_meeting_action(proxy.giver.meeting, "governance.end_proxy", user, data=data)
+
+
 def reinstate_proxy(meeting: Meeting, giver: Participant, *, ended_since: datetime) -> None:
     """Reactivate the proxy that was ended by an arrival recorded by mistake.
 

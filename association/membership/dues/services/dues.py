@@ -21,6 +21,7 @@ from association.finance.services.invoices import (
     issue_invoice,
     lock_invoices,
 )
+from association.finance.services.payments import carry_payments_over
 from association.finance.services.transfers import transfer_balance
 from association.membership.dues.rules import DueState, Price, ProRata, prorate
 from association.membership.models import College, Due, DuesRate, Membership
@@ -494,6 +495,16 @@ def _credit_calls(latest: Invoice, amount: Decimal, reason: str, user: User | No
     for call, share in zip(calls, shares, strict=True):
         if share:
             issue_credit_note(invoice=call, amount=share, reason=reason, user=user)
+
+
+@transaction.atomic
+def cancel_duplicate_due(*, due: Due, kept: Due, user: User | None = None) -> None:
+    """Cancel a due that repeats another of the same member. What was paid of it settles the other."""
+    due = lock_due(due)
+    paid_ids = list(due.invoice.allocations.values_list("payment", flat=True)) if due.invoice else []
+    reduce_due(due=due, amount=ZERO_EUROS, reason="Cotisation en double", user=user)
+    if kept.invoice:
+        carry_payments_over(payment_ids=paid_ids, invoice=kept.invoice, user=user)
 
 
 @transaction.atomic

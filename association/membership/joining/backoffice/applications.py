@@ -8,10 +8,12 @@ from typing import TYPE_CHECKING
 import django_filters
 from django import forms
 from django.db.models import Case, IntegerField, Value, When
+from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 
+from association.membership.backoffice.membership_actions import AdmitMemberView
 from association.membership.joining.backoffice.acceptance import AcceptApplicationView, ApplicationTransition
 from association.membership.joining.rules.applications import ApplicationAction
 from association.membership.joining.services import applications as services
@@ -105,6 +107,10 @@ class ApplicationInspectView(RecordInspectView):
                     "vérifié."
                 )
             ]
+        membership = application.membership
+        if membership and AdmitMemberView.is_available(self.request.user, membership):
+            button = (AdmitMemberView.label, reverse("membership:admit", args=[membership.pk]))
+            return [Notice("La candidature attend la décision d’admission.", "info", button)]
         return []
 
     def get_sections(self):

@@ -161,3 +161,22 @@ def test_deleted_row_blocks_the_undo_only_if_a_restored_one_cannot_do_without_it
 
     assert missing.blockers == ["Un élément lié (poste, organisation) a été supprimé."]
     assert missing.rows == {("people.user", 0), ("organisations.organisation", 0)}
+
+
+def test_mailbox_that_was_told_of_the_merge_gets_a_correction(survivor):
+    other = create_person(email="eva@clinique.invalid")
+    merge = absorb(survivor, other)
+    assert preview_undo(merge).told == ["eva@clinique.invalid"]
+
+    with record_effects() as effects:
+        undo(merge=merge, user=None)
+
+    assert effects.emails == [("outbox.correction", "eva@clinique.invalid")]
+
+
+def test_journal_that_lists_no_service_and_no_email_is_undone(survivor, absorbed):
+    merge = absorb(survivor, absorbed)
+    del merge.journal["services"], merge.journal["message_ids"]
+    merge.save()
+
+    assert undo(merge=merge, user=None) == absorbed

@@ -1,0 +1,90 @@
+"""Two registrations of one person for a session, which a merge of her records finds."""
+
+import pytest
+
+from association.finance.models import Invoice
+from association.merging.registry import get_mergeable
+from association.merging.services.holdings import list_held_rows
+from association.merging.services.plan import plan_merge
+from association.merging.services.undoing import UndoBlockedError, undo
+from association.people.models import Person
+from cms.core.errors import BusinessRuleError
+from tests import factories
+from tests.association.finance.factories import pay, reload_invoice
+from tests.association.merging.services.helpers import absorb
+from tests.effects import record_effects
+from tests.training.rows import HERSELF, create_seat, issue_for, list_credits, mark, reload, update
+
+
+def preview(first, second):
+    return plan_merge(get_mergeable(Person), reload(first.person), reload(second.person))
+
+
+def list_states(*seats):
+    return [reload(seat).state for seat in seats]
+
+
+@pytest.fixture
+def seats(event):
+    return [create_seat(event, name, fee=HERSELF) for name in ("Aubry", "Blanc")]
+
+
+def test_paid_seat_is_kept_and_the_other_is_credited_and_offered(event, seats):
+    unpaid, paid = seats
+    update(event, capacity=2)
+    waiting = create_seat(event, "Costes", "waiting")
+    invoices = [issue_for(seat) for seat in seats]
+    before_payment = preview(unpaid, paid).hash
+    pay(invoices[1])
+    plan = preview(unpaid, paid)
+    address = unpaid.person.preferred_email
+
+    with pytest.raises(BusinessRuleError, match="relisez"):
+        absorb(unpaid.person, paid.person, expected_hash=before_payment)
+    with record_effects() as effects:
+        merge = absorb(unpaid.person, paid.person, expected_hash=plan.hash)
+
+    assert "réglée) est conservée" in plan.collisions[-1]
+    assert invoices[0].number in plan.collisions[-1]
+    assert address in plan.get_told()
+    assert list_states(unpaid, paid, waiting) == ["cancelled", "confirmed", "offered"]
+    assert [reload_invoice(invoice).state for invoice in invoices] == ["credited", "paid"]
+    assert not Invoice.objects.unpaid()
+    assert {"finance.credit", "registration.merge", "registration.offer"} <= set(effects.actions)
+    [notice] = [message for message in effects.messages if message.kind == "registration.cancelled"]
+    assert notice.address == address
+    assert notice.subject.startswith("Inscription en double annulée")
+    with pytest.raises(UndoBlockedError, match="créez de nouveau la fiche"):
+        undo(merge=merge, user=None)
+
+
+def test_attended_seat_is_kept_and_takes_the_payment_of_the_other(event, seats):
+    attended, paid = seats
+    mark(attended, event.slots.first())
+    invoices = [issue_for(seat) for seat in seats]
+    pay(invoices[1])
+    held = list_held_rows(preview(attended, paid), factories.UserFactory(is_superuser=True))
+
+    absorb(attended.person, paid.person)
+
+    assert "avec un avoir" in " ".join(row.outcome for row in held)
+    assert list_states(attended, paid) == ["confirmed", "cancelled"]
+    assert [reload_invoice(invoice).state for invoice in invoices] == ["paid", "credited"]
+    assert list_credits() == []
+
+
+@pytest.mark.parametrize(("waits", "state"), [(False, "confirmed"), (True, "waiting")])
+def test_undo_gives_back_a_seat_that_was_not_invoiced_if_it_is_still_free(event, seats, waits, state):
+    update(event, capacity=2)
+    if waits:
+        create_seat(event, "Costes", "waiting")
+    merge = absorb(seats[0].person, seats[1].person)
+    assert list_states(*seats) == ["confirmed", "cancelled"]
+
+    with record_effects() as effects:
+        undo(merge=merge, user=None)
+
+    assert list_states(*seats) == ["confirmed", state]
+    assert reload(seats[1]).person == seats[1].person
+    assert "registration.unmerge" in effects.actions
+    assert (f"registration.{state}", seats[1].person.preferred_email) in effects.emails
