@@ -84,6 +84,7 @@ def _follow_replacements(event: LifeEvent, replacements: dict[RowKey, int]) -> I
 
 
 registry.register_final_plan(plan_open_events)
+registry.register_ignored_column("life_events.Step", "row_id", "plan_open_events() makes it follow")
 registry.register_relations(
     PERSON,
     MergeRelation("life_events.LifeEvent", "person", **LABELS),
