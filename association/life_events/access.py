@@ -35,6 +35,8 @@ def can_manage(event: LifeEvent, user: User) -> bool:
 def filter_readable_events(events: QuerySet[LifeEvent], user: User) -> QuerySet[LifeEvent]:
     """Filter to the events of the kinds that the user may enter, and those that leave them a task."""
     kinds = [event_type.kind for event_type in get_event_types() if user.has_perm(event_type.permission)]
+    if len(kinds) == len(get_event_types()):
+        return events
     tasks = Step.objects.filter(
         event=OuterRef("pk"), state=Step.State.TO_DECIDE, permission__in=user.get_all_permissions()
     )

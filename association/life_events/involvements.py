@@ -1,30 +1,88 @@
-"""The events of a record, in its thread."""
+"""The events of a record, in its thread and, until nothing waits any more, in « À suivre »."""
 
-from association.involvements.events import ALL_EVENTS
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.utils.html import format_html
+
+from association.involvements.events import ALL_EVENTS, ORGANISATION_EVENTS, EventKind
 from association.involvements.registry import (
     Involvement,
+    Line,
     Reading,
     Sentence,
+    Topic,
     declare_no_involvement,
     register,
 )
-from association.life_events.models import LifeEvent
-from association.life_events.registry import get_event_type
+from association.involvements.sentences import add_parties
+from association.life_events.access import filter_readable_events
+from association.life_events.labels import describe_event, tag_event
+from association.life_events.models import LifeEvent, Step
+from cms.backoffice.display import Tone, link, status_tag
+from cms.core.french import french_date
+
+if TYPE_CHECKING:
+    from django.contrib.auth.models import _User as User
 
 declare_no_involvement("life_events.Step.successor", reason="The row that passed to them tells it.")
 
 
+def _has_tasks() -> Exists:
+    return Exists(Step.objects.filter(event=OuterRef("pk"), state=Step.State.TO_DECIDE))
+
+
 @register
 class LifeEvents(Involvement[LifeEvent]):
+    """An event is read by those who may open its page. The rows that it changed tell the others."""
+
     code = "life_event"
     label = "Changements de situation"
     model = LifeEvent
-    permissions = ("people.change_person",)
-    person = ("person",)
-    organisation = ("organisation",)
+    permissions = ("people.view_person", "organisations.view_organisation")
+    topic = Topic.CHANGES
+    person = ("person", "successor")
+    organisation = ("organisation", "new_organisation")
     start = "created_at"
-    covers = ("life_events.LifeEvent.successor", "life_events.LifeEvent.new_organisation")
+    line = Line.OPEN
+    position = 5
+    related = ("person", "successor", "organisation", "new_organisation")
     unaffected_by = ALL_EVENTS
 
+    def filter_by_record(self, rows: QuerySet[LifeEvent], reading: Reading) -> QuerySet[LifeEvent]:
+        """Leave out the moves of an organisation's staff, and those that merely name a successor."""
+        record = reading.record
+        if reading.is_person:
+            return rows.filter(Q(person=record) | Q(successor=record, kind=EventKind.DIRECTOR))
+        is_own = Q(organisation=record, kind__in=sorted(ORGANISATION_EVENTS))
+        return rows.filter(is_own | Q(new_organisation=record, kind=EventKind.ABSORPTION))
+
+    def filter_readable(self, rows: QuerySet[LifeEvent], user: User) -> QuerySet[LifeEvent]:
+        return filter_readable_events(rows, user)
+
+    def get_current_filter(self) -> Q:
+        return Q(state=LifeEvent.State.PLANNED) | Q(_has_tasks())
+
+    def prepare(self, rows: QuerySet[LifeEvent], reading: Reading) -> QuerySet[LifeEvent]:
+        return super().prepare(rows, reading).annotate(has_tasks=_has_tasks())
+
     def describe(self, row: LifeEvent, reading: Reading) -> Sentence:
-        return Sentence(get_event_type(row.kind).describe(row))
+        text = link(describe_event(row, reading.user), row.get_backoffice_url())
+        details = [f"Date d’effet : {french_date(row.on)}"]
+        return Sentence(add_parties(text, reading, row.record), details, self.tag(row))
+
+    def summarise(self, rows: Sequence[LifeEvent], reading: Reading) -> list[str]:
+        return [
+            format_html(
+                "{} {}", link(f"{row}, {french_date(row.on)}", row.get_backoffice_url()), self.tag(row)
+            )
+            for row in rows
+        ]
+
+    def tag(self, row: LifeEvent) -> str:
+        if getattr(row, "has_tasks", False) and not row.refusal:
+            return status_tag(Step.State.TO_DECIDE.label, Tone.WARNING)
+        return "" if row.state == LifeEvent.State.DONE else tag_event(row)

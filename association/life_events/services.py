@@ -120,7 +120,7 @@ def _complete(event: LifeEvent) -> None:
     work = []
     for item in plan_event(event, user):
         step = steps.pop(item.key, None) or _build_step(event, item)
-        is_outdated = step.state == Step.State.WAITING and not _find_outcome(step, item)
+        is_outdated = step.state == Step.State.WAITING and not _is_ready(step, item)
         if step.pk is None or is_outdated:
             _choose(step, item, None, user)
         if step.state in (Step.State.WAITING, Step.State.TO_DECIDE):
@@ -196,6 +196,12 @@ def _make_task(step: Step, outcome: Outcome, refusal: str = "") -> None:
 
 def _find_outcome(step: Step, item: Item) -> Any:
     return next((outcome for outcome in item.outcomes if outcome.code == step.outcome), None)
+
+
+def _is_ready(step: Step, item: Item) -> bool:
+    """Return whether the outcome of a step is still offered, and its successor has not been erased."""
+    outcome = _find_outcome(step, item)
+    return bool(outcome and (step.successor_id or not outcome.needs_successor))
 
 
 def _carry_out(work: Sequence[Work], user: User | None, *, may_leave_tasks: bool = False) -> None:

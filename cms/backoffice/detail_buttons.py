@@ -2,8 +2,8 @@
 
 Example:
     @detail_buttons.register
-    def merge_buttons(record, user):
-        return [Button("Fusionner avec un doublon", url=…)]
+    def get_event_buttons(record, user):
+        return [Button("Signaler un changement", url=…)]
 """
 
 from __future__ import annotations

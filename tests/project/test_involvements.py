@@ -95,8 +95,9 @@ SCREENS = {
     # The list of members gives the dates of these two, without any name.
     "meeting": pages("/admin/membership/") | detail("meeting", "meeting_id"),
     "training": pages("/admin/membership/") | detail("registration", "registration_id"),
-    # Each row of these three has its own readers, which the tests of their apps check.
+    # Each row of these four has its own readers, which the tests of their apps check.
     "email": pages(PERSON, ORGANISATION),
+    "life_event": pages(PERSON, ORGANISATION),
     "message": pages(PERSON, ORGANISATION),
     "note": pages(PERSON, ORGANISATION),
 }

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from wagtail.log_actions import log
 
+from association.life_events.models import LifeEvent
 from association.organisations.models import Organisation
 from cms.backoffice.trash.services import copy_to_trash
 from cms.core.errors import BusinessRuleError
@@ -17,8 +18,12 @@ if TYPE_CHECKING:
 
 
 def check_unused(organisation: Organisation) -> None:
-    """Raise BusinessRuleError if another record (membership, affiliation, site…) refers to it."""
-    if any(find_referencing_models(Organisation, [organisation.pk])):
+    """Raise BusinessRuleError if another record (membership, affiliation, site…) refers to it.
+
+    The events that name it are deleted with it, so only another record's planned event counts.
+    """
+    awaiting = LifeEvent.objects.filter(state=LifeEvent.State.PLANNED, new_organisation=organisation)
+    if any(find_referencing_models(Organisation, [organisation.pk], [LifeEvent])) or awaiting.exists():
         raise BusinessRuleError(
             "D’autres fiches sont rattachées à cette organisation : indiquez plutôt sa date de fermeture."
         )

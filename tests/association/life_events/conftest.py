@@ -13,6 +13,7 @@ from cms.mail.services import queue_raw_email
 
 class ClearPhone(Outcome):
     code = "phone"
+    label = "Le téléphone est effacé"
     stage = 10
 
     def apply(self, row, change, user):
@@ -22,10 +23,14 @@ class ClearPhone(Outcome):
 
 class End(Outcome):
     code = "end"
+    label = "Prend fin"
     is_dated = True
 
     def is_possible(self, row, change):
         return row.function != "à décider"
+
+    def get_told(self, row, change):
+        return [f"chef-{row.function}@exemple.invalid"]
 
     def apply(self, row, change, user):
         if row.function == "refusé":
@@ -41,6 +46,7 @@ class End(Outcome):
 
 class Pass(Outcome):
     code = "pass"
+    label = "Passe"
     permission = "people.merge_person"
     needs_successor = True
 
@@ -60,15 +66,23 @@ def simple_event(monkeypatch):
     class Retirement(registry.EventType):
         kind = EventKind.RETIREMENT
         permission = "people.change_person"
+        form_class = "association.people.backoffice.event_forms.RetirementForm"
         actions = (ClearPhone(),)
 
     class Posts(involvements.Involvement):
         code = "post"
         label = "Postes"
         model = Affiliation
+        permissions = ("people.view_person",)
         person = ("person",)
         end = "end_on"
         outcomes = {EventKind.RETIREMENT: (End(), Pass(), Decide())}
+
+        def filter_readable(self, rows, user):
+            return rows if user.is_superuser else rows.exclude(service="confidentiel")
+
+        def describe(self, row, reading):
+            return involvements.Sentence(f"Poste {row.function}")
 
     monkeypatch.setattr(registry, "_event_types", {EventKind.RETIREMENT: Retirement()})
     monkeypatch.setattr(involvements, "_involvements", {"post": Posts()})

@@ -1,10 +1,13 @@
 """A short way to enter an event in a test."""
 
+from django.contrib.auth.models import Permission
+
 from association.involvements.events import PERSON_EVENTS
 from association.life_events.models import LifeEvent
 from association.life_events.plans import plan_event
 from association.life_events.services import Choice, record_event
 from cms.core.dated import today
+from tests.factories import UserFactory
 
 
 def build_event(kind, record, **fields):
@@ -21,3 +24,11 @@ def enter_event(kind, record, *, user=None, choose=None, **fields):
         if choice := (choose or {}).get(item.involvement_code):
             choices[item.key] = Choice(choice) if isinstance(choice, str) else choice
     return record_event(event=event, user=user, choices=choices)
+
+
+def create_user(*permissions):
+    """Return a user of the back office who has these permissions, and no role."""
+    user = UserFactory()
+    codenames = ["access_admin", *(permission.partition(".")[2] for permission in permissions)]
+    user.user_permissions.set(Permission.objects.filter(codename__in=codenames))
+    return user

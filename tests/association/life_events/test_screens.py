@@ -1,25 +1,106 @@
 """Tests of « Signaler un changement », and of the page of an event."""
 
+from datetime import timedelta
+
+import pytest
 from django.urls import reverse
 
-from tests.factories import create_affiliation
+from association.involvements.events import EventKind
+from association.life_events.models import LifeEvent
+from cms.core.dated import today
+from tests.association.life_events.helpers import create_user, enter_event
+from tests.factories import OrganisationFactory, PersonFactory, create_affiliation
+
+pytestmark = pytest.mark.django_db
+
+MONTH = timedelta(days=30)
 
 
-def test_smoke(admin_client):
+def get_entry_url(person, kind):
+    return reverse("life_event_person", args=[person.pk], query={"evenement": kind})
+
+
+def show_preview(client, url, fields):
+    """Submit the fields of an event. Return the page, and what its « Confirmer » button then submits."""
+    page = client.post(url, fields | {"seen_fields": ""})
+    seen = {"seen_fields": page.context["draft"].fields_digest, "seen_rows": page.context["preview"].digest}
+    return page, fields | seen | {"confirm": ""}
+
+
+def test_record_offers_the_events_that_can_happen_and_a_link_fills_in_the_form(admin_client):
+    person = PersonFactory()
+    url = reverse("life_event_person", args=[person.pk])
+    assert url in admin_client.get(person.get_backoffice_url()).text
+    page = admin_client.get(get_entry_url(person, EventKind.POST_END)).text
+    assert "aucun poste en cours" in page
+    assert "?evenement=employer" in page
+    assert "?evenement=post_end" not in page
+    assert reverse("merging_with", args=["personnes", person.pk]) in page
+    assert 'value="Neuf"' in admin_client.get(f"{url}?evenement=name&last_name=Neuf").text
+
+
+def test_confirmation_applies_only_what_was_previewed_and_only_once(admin_client, simple_event):
     post = create_affiliation()
-    url = reverse("life_event_person", args=[post.person_id])
-    assert "Signaler un changement" in admin_client.get(post.person.get_backoffice_url()).text
-    assert "doublon" in admin_client.get(url).text
-    url += "?evenement=post_end"
-    admin_client.get(url)
-    data = {"post": post.pk, "on": "2030-01-01", "seen_fields": ""}
-    c = admin_client.post(url, data).context
-    r = admin_client.post(
-        url,
-        data | {"confirm": "", "seen_fields": c["draft"].fields_digest, "seen_rows": c["preview"].digest},
-        follow=True,
+    url = get_entry_url(post.person, simple_event)
+    keep = {f"suite-post-{post.pk}": "keep"}
+    _, confirmation = show_preview(admin_client, url, {"on": today() - MONTH} | keep)
+    page = admin_client.post(url, confirmation | {"on": today() + MONTH})
+    assert "Vous avez modifié" in page.text
+    assert 'value="keep" checked' in page.text
+    assert 'value="keep"' in admin_client.post(url, confirmation | {"on": "hier"}).text
+
+    refused = create_affiliation(post.person, function="refusé")
+    assert "La liste a changé" in admin_client.post(url, confirmation).text
+    _, confirmation = show_preview(admin_client, url, {"on": today() - MONTH} | keep)
+    page = admin_client.post(url, confirmation)
+    assert "Refusé." in page.text
+    assert 'value="keep" checked' in page.text
+    assert not LifeEvent.objects.exists()
+
+    confirmation[f"suite-post-{refused.pk}"] = "keep"
+    assert admin_client.post(url, confirmation).url == LifeEvent.objects.get().get_backoffice_url()
+    assert "La liste a changé" in admin_client.post(url, confirmation).text
+    assert not post.person.affiliations.exclude(end_on=None).exists()
+
+
+def test_colleague_decides_a_task_without_the_permission_of_the_event(client, simple_event):
+    post = create_affiliation(function="à décider")
+    url = enter_event(simple_event, post.person).get_backoffice_url()
+    client.force_login(create_user("people.view_person", "people.merge_person"))
+    page = client.get(url).text
+    assert "Poste à décider" in page
+    assert "Corriger" not in page
+    name = f"suite-post-{post.pk}"
+    assert client.post(url, {name: "postponed", "confirm": ""}).url == url
+    assert "Indiquez à qui" in client.post(url, {name: "pass", "confirm": ""}).text
+    successor = PersonFactory()
+    assert client.post(url, {name: "pass", f"{name}-successor": successor.pk, "confirm": ""}).url == "/admin/"
+    assert successor.affiliations.get() == post
+
+
+def test_correction_offers_the_post_that_the_event_ended_and_replaces_the_event(admin_client):
+    post = create_affiliation()
+    wrong, right = OrganisationFactory.create_batch(2)
+    event = enter_event(
+        EventKind.EMPLOYER, post.person, organisation=post.organisation, new_organisation=wrong
     )
-    e = r.context["event"]
-    assert admin_client.post(reverse("life_event_correct", args=[e.pk])).status_code == 200
-    assert admin_client.get(reverse("life_event_cancel", args=[e.pk])).status_code == 200
-    assert admin_client.post(reverse("life_event_cancel", args=[e.pk]), follow=True).status_code == 200
+    url = reverse("life_event_correct", args=[event.pk])
+    assert f'value="{post.organisation_id}"' in admin_client.post(url).text
+    fields = {"organisation": post.organisation_id, "new_organisation": right.pk, "on": today()}
+    _, confirmation = show_preview(admin_client, url, fields)
+    assert post.person.affiliations.active().get().organisation == wrong
+    admin_client.post(url, confirmation)
+    assert post.person.affiliations.active().get().organisation == right
+    assert "déjà annulé" in admin_client.post(url, confirmation, follow=True).text
+    assert list(LifeEvent.objects.values_list("state", flat=True)) == ["done", "cancelled"]
+
+
+def test_cancellation_names_what_remains_before_and_after(admin_client, simple_event):
+    post = create_affiliation()
+    create_affiliation(post.person, function="émis")
+    url = reverse("life_event_cancel", args=[enter_event(simple_event, post.person).pk])
+    assert "Un avoir a été émis." in admin_client.get(url).text
+    page = admin_client.post(url, follow=True).text
+    assert "Reste à corriger" in page
+    assert "Un avoir a été émis." in page
+    assert post.person.affiliations.active().get() == post

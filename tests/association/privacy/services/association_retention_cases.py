@@ -52,6 +52,33 @@ def anonymised_records(bounds):
     return Case([expired], [referenced, declaration, recent, make_old_person(bounds)])
 
 
+@case("life_events.events", months=12)
+def life_events(bounds):
+    def make_event(**values):
+        old = {"kind": "name", "state": "done", "on": bounds.expired_on, "created_at": bounds.expired_at}
+        return create_row("life_events.LifeEvent", **old | values)
+
+    departed = create_row("people.Person", departed_on=bounds.expired_on, departure_reason="died")
+    expired = [
+        make_event(person=departed),
+        make_event(kind="death", person=create_row("people.Person")),
+        make_event(kind="death", person=departed, state="cancelled", cancelled_at=bounds.expired_at),
+    ]
+    task = create_row("life_events.Step", event=make_event(), state="to_decide")
+    return Case(
+        expired,
+        kept=[
+            make_event(on=bounds.kept_on),
+            make_event(created_at=bounds.kept_at),
+            make_event(state="planned"),
+            make_event(state="cancelled", cancelled_at=bounds.kept_at),
+            make_event(kind="death", person=departed),
+            task.event,
+        ],
+        also_deleted=[create_row("life_events.Step", event=expired[0], state="done")],
+    )
+
+
 def make_staff_accounts(**values):
     with_role = create_row("people.User", **values)
     in_group = create_row("people.User", **values)
