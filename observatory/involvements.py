@@ -6,16 +6,19 @@ from django.db.models import CharField, Exists, OuterRef, Q, QuerySet, Subquery,
 from django.db.models.functions import Cast, Coalesce, Concat
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from association.involvements.year import Year, YearFacts
 from association.organisations.models import Organisation
+from association.people.task_outcomes import PassTask
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import french_date
 from observatory.indicators.rules import format_value
 from observatory.models import Alert, EditionDelivery, IndicatorValue, Lesson, MeetingCount, Submission
+from observatory.submissions.outcomes import AskAbsorber, KeepSubmission, WithdrawSubmission
 from observatory.tones import get_submission_tone, get_task_tone
 
 #: What precedes the primary key of a 3C in `Alert.scope`.
@@ -36,6 +39,7 @@ class ActivityAlerts(Involvement[Alert]):
     start = "raised_on"
     line = Line.OPEN
     position = 5
+    unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[Alert]:
         scope = Concat(Value(CENTRE_SCOPE_PREFIX), Cast("pk", CharField()))
@@ -73,6 +77,7 @@ class BoardActivity(Involvement[MeetingCount]):
     topic = Topic.CARE
     organisation = ("board__organisation",)
     related = ("board__organisation",)
+    unaffected_by = ALL_EVENTS
 
     def describe(self, row: MeetingCount, reading: Reading) -> Sentence:
         return Sentence(str(row))
@@ -97,6 +102,8 @@ class Submissions(Involvement[Submission]):
     line = Line.OPEN
     position = 55
     related = ("collection", "organisation")
+    outcomes = {EventKind.ABSORPTION: [AskAbsorber(), KeepSubmission(), WithdrawSubmission()]}
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[Submission]:
         return Submission.objects.annotate(happened_on=Coalesce("submitted_on", "collection__opened_on"))
@@ -138,6 +145,7 @@ class IndicatorValues(Involvement[IndicatorValue]):
     organisation = ("organisation",)
     position = 80
     related = ("indicator", "organisation")
+    unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[IndicatorValue]:
         return IndicatorValue.objects.current().exclude(status=IndicatorValue.Status.WITHDRAWN)
@@ -165,6 +173,7 @@ class EditionsDelivered(Involvement[EditionDelivery]):
     topic = Topic.EMAILS
     organisation = ("organisation",)
     start = "delivered_on"
+    unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[EditionDelivery]:
         return EditionDelivery.objects.filter(delivered_on__isnull=False)
@@ -187,6 +196,9 @@ class LessonActions(Involvement[Lesson]):
     person = ("responsible",)
     start = "noted_on"
     line = Line.OPEN
+    #: An action must have somebody responsible, so it is a task until a successor is named.
+    outcomes = dict.fromkeys(DEPARTURES, [PassTask(permission="observatory.change_lesson")])
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_current_filter(self) -> Q:
         return Q(done_on=None)

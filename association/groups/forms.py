@@ -67,6 +67,20 @@ class MeetingForm(MeetingScheduleForm):
     def clean_agenda(self) -> str:
         return self.cleaned_data["agenda"].replace("\r\n", "\n")
 
+    def is_brought_on_site(self) -> bool:
+        """Return whether the choice of « Sur place » is newer than the video link."""
+        return False
+
+    def clean(self) -> dict[str, Any]:
+        """Keep the mode and the video link in agreement, by following whichever was just entered."""
+        data = super().clean()
+        if data.get("link") and data.get("mode") == GroupMeeting.Mode.ON_SITE:
+            if self.is_brought_on_site():
+                data["link"] = ""
+            else:
+                data["mode"] = GroupMeeting.Mode.MIXED
+        return data
+
 
 class EditMeetingForm(MeetingForm):
     """The form that changes a meeting and, once it is convened, offers to tell the invitees."""
@@ -81,15 +95,8 @@ class EditMeetingForm(MeetingForm):
         if meeting.state == GroupMeeting.State.DRAFT:
             del self.fields["notify"]
 
-    def clean(self) -> dict[str, Any]:
-        """Open an on-site draft to remote attendance when it gains a video link."""
-        data = super().clean()
-        meeting = self.meeting
-        gains_link = data.get("link") and not meeting.link
-        stays_on_site = data.get("mode") == meeting.mode == GroupMeeting.Mode.ON_SITE
-        if gains_link and stays_on_site and meeting.state == GroupMeeting.State.DRAFT:
-            data["mode"] = GroupMeeting.Mode.MIXED
-        return data
+    def is_brought_on_site(self) -> bool:
+        return "mode" in self.changed_data and "link" not in self.changed_data
 
 
 class AnswersForm(forms.Form):

@@ -19,13 +19,26 @@ from django.db.models import (
 )
 from django.db.models.functions import Coalesce, Least
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.text import capfirst
 
 from association.groups import year_facts
 from association.groups.models import Action as ActionItem
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
+from association.groups.outcomes import (
+    EndRole,
+    KeepAction,
+    KeepInvitation,
+    KeepOwnRole,
+    PassAction,
+    PassRole,
+    TransferRole,
+    VacateAction,
+    WithdrawInvitation,
+)
 from association.groups.permissions import MEETING_DETAILS_PERMISSIONS
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import (
     add_parties,
@@ -39,9 +52,13 @@ from association.involvements.year import Year, YearFacts
 from association.people.models import Affiliation
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import ends_after_q, today
-from cms.core.french import format_count
+from cms.core.french import format_count, french_date
 
 Role = GroupRole.Role
+CHANGE_MEETING = "groups.change_groupmeeting"
+END_ROLE = EndRole("groups.change_grouprole")
+PASS_ROLE = PassRole("groups.add_grouprole")
+PASS_ACTION = PassAction("owner", permission=CHANGE_MEETING)
 
 
 def _get_represented_organisation(is_post_held: Q) -> Coalesce:
@@ -71,6 +88,13 @@ class GroupRoles(Involvement[GroupRole]):
     line = Line.GROUPS
     position = 40
     covers = ("groups.GroupRole.organisation",)
+    outcomes = {
+        EventKind.EMPLOYER: [KeepOwnRole(), TransferRole(), END_ROLE, PASS_ROLE],
+        EventKind.POST_END: [KeepOwnRole(), PASS_ROLE, END_ROLE, TransferRole("groups.change_grouprole")],
+        **dict.fromkeys(DEPARTURES, [EndRole(), PASS_ROLE]),
+        EventKind.ABSORPTION: [KeepOwnRole(), TransferRole(), END_ROLE],
+    }
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[GroupRole]:
         start_on = OuterRef("start_on")
@@ -105,6 +129,9 @@ class GroupRoles(Involvement[GroupRole]):
 
     def get_current_filter(self) -> Q:
         return ends_after_q(today()) & Q(is_held_here=True)
+
+    def get_held_filter(self, change: Change) -> Q:
+        return ends_after_q(max(change.on, today()))
 
     def prepare(self, rows: QuerySet[GroupRole], reading: Reading) -> QuerySet[GroupRole]:
         rows = rows.select_related("group", "person", "organisation")
@@ -196,6 +223,7 @@ class GroupMeetingsAttended(Involvement[Invitee]):
     start = "meeting__starts_at"
     position = 40
     related = ("meeting__group", "organisation")
+    unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[Invitee]:
         return Invitee.objects.filter(
@@ -237,6 +265,44 @@ def _name_attendee(row: Invitee, reading: Reading) -> str:
 
 
 @register
+class GroupInvitations(Involvement[Invitee]):
+    """The invitations that no role takes care of: those of guests, and those whose meeting has begun.
+
+    Only an event of life lists them.
+    """
+
+    code = "group_invitation"
+    label = "Invitations aux réunions de groupes"
+    model = Invitee
+    permissions = MEETING_DETAILS_PERMISSIONS
+    topic = Topic.MEETINGS
+    person = ("person",)
+    organisation = ("organisation",)
+    position = 41
+    related = ("meeting__group", "person")
+    outcomes = {
+        **dict.fromkeys(MOVES, [KeepInvitation(), WithdrawInvitation(CHANGE_MEETING)]),
+        **dict.fromkeys(DEPARTURES, [WithdrawInvitation()]),
+        EventKind.ABSORPTION: [KeepInvitation()],
+    }
+    unaffected_by = ALL_EVENTS.difference(outcomes)
+
+    def get_rows(self) -> QuerySet[Invitee]:
+        return Invitee.objects.filter(
+            meeting__state__in=(GroupMeeting.State.DRAFT, GroupMeeting.State.CONVENED)
+        )
+
+    def get_held_filter(self, change: Change) -> Q:
+        follows_no_role = Q(role=Role.GUEST) | Q(meeting__starts_at__lte=timezone.now())
+        return follows_no_role & Q(meeting__starts_at__date__gte=change.on)
+
+    def describe(self, row: Invitee, reading: Reading) -> Sentence:
+        meeting = link_to_record(row.meeting, f"réunion du {french_date(row.meeting.day)}")
+        text = format_html("Invitation à la {} du groupe « {} »", meeting, row.meeting.group)
+        return Sentence(add_parties(text, reading, row.person))
+
+
+@register
 class ActionsOwed(Involvement[ActionItem]):
     code = "group_action"
     label = "Actions dans les groupes"
@@ -247,6 +313,11 @@ class ActionsOwed(Involvement[ActionItem]):
     line = Line.OPEN
     position = 56
     related = ("group",)
+    outcomes = {
+        **dict.fromkeys(MOVES, [KeepAction(), PASS_ACTION, VacateAction("owner", permission=CHANGE_MEETING)]),
+        **dict.fromkeys(DEPARTURES, [VacateAction("owner"), PASS_ACTION]),
+    }
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_current_filter(self) -> Q:
         return Q(done_on=None, dropped_on=None)

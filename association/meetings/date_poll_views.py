@@ -121,10 +121,10 @@ class DatePollMixin:
                 messages.success(request, f"Relance : {date_polls.remind(owner=self.owner)}.")
             elif key := request.POST.get("withdraw"):
                 date_polls.withdraw_date(owner=self.owner, key=key, user=request.user)
-                messages.success(request, "La date est retirée. Les réponses sont conservées.")
+                messages.success(request, "La date est retirée. Ceux qui la réservaient sont prévenus.")
             elif action == "close":
-                date_polls.close_poll(owner=self.owner, user=request.user)
-                messages.success(request, "Le sondage est supprimé.")
+                sent = date_polls.cancel_poll(owner=self.owner, user=request.user)
+                messages.success(request, f"Le sondage est supprimé : {sent}.")
         except BusinessRuleError as error:
             messages.error(request, str(error))
         return redirect(request.path)

@@ -68,7 +68,7 @@ class PollResults:
 
 
 def get_results(poll: DatePoll) -> PollResults:
-    invitees = poll.invitees.select_related("person").prefetch_related("person__emails")
+    invitees = _get_invitees(poll)
     slots = poll.slots
 
     def get_people(answer: str, *dates: Slot) -> list[Person]:
@@ -141,13 +141,21 @@ def add_dates(*, owner: DatePollOwner, slots: Iterable[Slot], user: User | None 
 
 @transaction.atomic
 def withdraw_date(*, owner: DatePollOwner, key: str, user: User | None = None) -> None:
-    """Withdraw the date that has this `Slot.key`. The answers are kept, and nobody is e-mailed.
+    """Withdraw the date that has this `Slot.key`.
+
+    Those who said that they could come are told to free it, and so are asked again if it comes back.
 
     Raises:
         BusinessRuleError: The poll is closed, or this is its only date.
     """
     poll = _lock_poll(owner)
+    withdrawn = [slot for slot in poll.slots if slot.key == key]
     _change_dates(owner, poll, [slot for slot in poll.slots if slot.key != key], user)
+    available = [row for row in _get_invitees(poll) if row.answers.get(key) in (Answer.YES, Answer.IF_NEEDED)]
+    for invitee in available:
+        del invitee.answers[key]
+    DatePollInvitee.objects.bulk_update(available, ["answers"])
+    _email_withdrawal(poll, available, withdrawn)
 
 
 def _check_upcoming(slots: list[Slot]) -> None:
@@ -180,6 +188,15 @@ def record_answer(*, invitee: DatePollInvitee, answers: dict[str, str]) -> None:
 
 
 @transaction.atomic
+def cancel_poll(*, owner: DatePollOwner, user: User | None = None) -> str:
+    """Close the poll without a date, tell everybody who was asked, and return a phrase as `open_poll()`."""
+    poll = _lock_poll(owner)
+    count = _email_withdrawal(poll, _get_invitees(poll), poll.slots, is_cancelled=True)
+    close_poll(owner=owner, user=user)
+    return describe_email_count(count)
+
+
+@transaction.atomic
 def close_poll(*, owner: DatePollOwner, user: User | None = None) -> None:
     """Delete the open poll and its answers, which ends its links. Nobody is e-mailed."""
     _lock_poll(owner).delete()
@@ -197,11 +214,32 @@ def _lock_poll(owner: DatePollOwner) -> DatePoll:
     return DatePoll.objects.get(pk=owner.date_poll_id)
 
 
+def _get_invitees(poll: DatePoll) -> QuerySet[DatePollInvitee]:
+    return poll.invitees.select_related("person").prefetch_related("person__emails")
+
+
+def _email_withdrawal(
+    poll: DatePoll, invitees: Iterable[DatePollInvitee], slots: list[Slot], *, is_cancelled: bool = False
+) -> int:
+    """Tell people that these dates are free again, unless all have passed. Return the number of e-mails."""
+    dates = [format_meeting_time(slot) for slot in slots if slot.starts_at > timezone.now()]
+    people = [row.person for row in invitees if dates and row.person.preferred_email]
+    for person in people:
+        queue_email(
+            kind="meetings.date_poll",
+            to=person.preferred_email,
+            template="association/meetings/emails/date_poll_withdrawn.html",
+            context={"poll": poll, "person": person, "dates": dates, "is_cancelled": is_cancelled},
+            recipient=person,
+        )
+    return len(people)
+
+
 def _email_unanswered(poll: DatePoll, slots: list[Slot], occasion: str, **context: bool) -> str:
     """E-mail the people who have not answered for one of these dates, once for each occasion."""
     invitees = [
         row
-        for row in poll.invitees.select_related("person").prefetch_related("person__emails")
+        for row in _get_invitees(poll)
         if row.person.preferred_email and any(slot.key not in row.answers for slot in slots)
     ]
     dates = [format_meeting_time(slot) for slot in slots]

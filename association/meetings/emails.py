@@ -33,11 +33,15 @@ def get_outdated_slot(meeting: BaseMeeting, address: str, *, default: Slot | Non
 
 
 def get_outdated_context(meeting: BaseMeeting, address: str, *, default: Slot | None = None) -> dict:
-    """Return the template variables `heard_day` and `heard_when`, if a mailbox knows an outdated date."""
+    """Return the template variables that name the date that a mailbox last heard, if it is outdated."""
     heard = get_outdated_slot(meeting, address, default=default)
     if heard is None:
         return {}
-    return {"heard_day": french_date(heard.starts_at, "j F Y"), "heard_when": format_meeting_time(heard)}
+    return {
+        "heard_day": french_date(heard.starts_at, "j F Y"),
+        "heard_short_day": french_date(heard.starts_at, "j F"),
+        "heard_when": format_meeting_time(heard),
+    }
 
 
 def get_organiser(meeting: BaseMeeting) -> CalendarUser:

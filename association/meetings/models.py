@@ -93,7 +93,7 @@ class DatePollInvitee(models.Model):
 
     poll = models.ForeignKey(DatePoll, models.CASCADE, related_name="invitees", verbose_name="sondage")
     person = models.ForeignKey("people.Person", models.CASCADE, related_name="+", verbose_name="personne")
-    #: {Slot.key: Answer}. The answers about a withdrawn date stay, and count again if it comes back.
+    #: {Slot.key: Answer}. A « Non » to a withdrawn date stays, and counts again if it comes back.
     answers = models.JSONField("réponses", default=dict, blank=True)
 
     class Meta:

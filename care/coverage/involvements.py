@@ -5,6 +5,8 @@ from collections.abc import Sequence
 from django.db.models import Q
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, EventKind
+from association.involvements.outcomes import TransferField
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from care.models import RegionalNeed
@@ -24,6 +26,8 @@ class RegionalNeeds(Involvement[RegionalNeed]):
     line = Line.OPEN
     position = 62
     related = ("organisation",)
+    outcomes = {EventKind.ABSORPTION: [TransferField("organisation")]}
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_current_filter(self) -> Q:
         return Q(state__in=RegionalNeed.OPEN_STATES)

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind, Outcome
 from association.involvements.registry import (
     Action,
     Involvement,
@@ -19,6 +21,19 @@ from association.involvements.registry import (
     register,
 )
 from association.involvements.sentences import add_parties, describe_period
+from care.entries.outcomes import (
+    CloseEntry,
+    EndContact,
+    KeepContact,
+    KeepCoordination,
+    KeepEntry,
+    PassContact,
+    PassCoordination,
+    TransferContact,
+    TransferEntry,
+    Unfollow,
+    VacateCoordination,
+)
 from care.entries.status import format_entry_status
 from care.facilities.actions import offer_creation
 from care.models import AssociatedSite, CareService, DirectoryContact, Entry, ErrorReport, TumorBoard
@@ -32,6 +47,11 @@ if TYPE_CHECKING:
 #: The French name of an entry, by directory.
 ENTRY_NOUNS = {"tumorboard": "RCP", "careservice": "Offre de soins", "associatedsite": "Site associé"}
 
+COORDINATION_OUTCOMES = (
+    VacateCoordination("coordinator"),
+    PassCoordination("coordinator", permission="care.change_tumorboard"),
+)
+
 declare_no_involvement(
     "care.FormerValue.organisation",
     reason="It classifies the past activity of a board, and is a detail of that board's page.",
@@ -43,6 +63,10 @@ def build_is_running(model: type[Entry]) -> Q:
     return Q(Exists(model.objects.running().filter(pk=OuterRef("pk"))))
 
 
+def _build_absorption_outcomes(permission: str) -> list[Outcome]:
+    return [TransferEntry(permission), KeepEntry(), CloseEntry(permission)]
+
+
 class BaseEntries[Row: Entry](Involvement[Row]):
     """The entries of one directory. They have no start: the day on which one was typed tells nothing."""
 
@@ -52,6 +76,13 @@ class BaseEntries[Row: Entry](Involvement[Row]):
 
     def get_current_filter(self) -> Q:
         return build_is_running(self.model)
+
+    def get_held_filter(self, change: Change) -> Q:
+        """An absorption holds the entries that would close with the organisation, on that very day."""
+        if change.kind != EventKind.ABSORPTION:
+            return self.get_current_filter()
+        open_on_eve = self.model.objects.running(change.on - timedelta(days=1))
+        return Q(Exists(open_on_eve.exclude(closed_on=change.on).filter(pk=OuterRef("pk"))))
 
     def prepare(self, rows: Any, reading: Reading) -> QuerySet[Row]:
         return super().prepare(rows.with_public_page(), reading)
@@ -67,6 +98,12 @@ class Boards(BaseEntries[TumorBoard]):
     organisation = ("organisation", "centre", "co_organisers")
     position = 20
     covers = ("care.Entry.organisation",)
+    outcomes = {
+        **dict.fromkeys(MOVES, [*COORDINATION_OUTCOMES, KeepCoordination()]),
+        **dict.fromkeys(DEPARTURES, COORDINATION_OUTCOMES),
+        EventKind.ABSORPTION: _build_absorption_outcomes("care.change_tumorboard"),
+    }
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def describe(self, row: TumorBoard, reading: Reading) -> Sentence:
         text = link_to_record(row, row.title)
@@ -94,6 +131,8 @@ class FollowedBoards(Involvement[TumorBoard]):
     person = ("followers",)
     position = 25
     related = ("organisation",)
+    outcomes = dict.fromkeys(DEPARTURES, [Unfollow()])
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_current_filter(self) -> Q:
         return build_is_running(self.model)
@@ -111,6 +150,8 @@ class Services(BaseEntries[CareService]):
     permissions = ("care.view_careservice",)
     organisation = ("organisation",)
     position = 30
+    outcomes = {EventKind.ABSORPTION: _build_absorption_outcomes("care.change_careservice")}
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def describe(self, row: CareService, reading: Reading) -> Sentence:
         text = add_parties(link_to_record(row, row.title), reading, row.organisation)
@@ -127,6 +168,8 @@ class AssociatedSites(BaseEntries[AssociatedSite]):
     position = 45
     related = ("organisation", "partner")
     prefetched = ("changes", "partner__licences__activity")
+    outcomes = {EventKind.ABSORPTION: _build_absorption_outcomes("care.change_associatedsite")}
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def describe(self, row: AssociatedSite, reading: Reading) -> Sentence:
         if row.organisation_id in reading.keys_with_sites:
@@ -161,6 +204,7 @@ class ClosedEntries(Involvement[Entry]):
     )
     start = "closed_on"
     related = ("organisation",)
+    unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[Entry]:
         return Entry.objects.filter(closed_on__isnull=False)
@@ -186,6 +230,12 @@ class DirectoryContacts(Involvement[DirectoryContact]):
     end = "end_on"
     position = 70
     related = ("person", "organisation")
+    outcomes = {
+        **dict.fromkeys(MOVES, [EndContact(), PassContact(), KeepContact()]),
+        **dict.fromkeys(DEPARTURES, [EndContact(), PassContact()]),
+        EventKind.ABSORPTION: [TransferContact(), EndContact()],
+    }
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def describe(self, row: DirectoryContact, reading: Reading) -> Sentence:
         text = add_parties(link_to_record(row, "Secrétaire de RCP"), reading, row.person, row.organisation)
@@ -204,6 +254,7 @@ class ErrorReports(Involvement[ErrorReport]):
     line = Line.OPEN
     position = 65
     related = ("organisation", "entry__organisation")
+    unaffected_by = ALL_EVENTS
 
     def get_current_filter(self) -> Q:
         return Q(answered_on=None)

@@ -16,10 +16,14 @@ def get_centre_id(organisation: Organisation) -> int | None:
 
     For a 3C, return its own id.
     """
-    if organisation.type and organisation.type.code == CENTRE_TYPE_CODE:
+    if is_centre(organisation):
         return organisation.pk
     rows = CentreAttachment.objects.active().filter(
         facility__in=[organisation.pk, organisation.parent_id or 0]
     )
     centres = dict(rows.values_list("facility", "centre"))
     return centres.get(organisation.pk) or centres.get(organisation.parent_id)
+
+
+def is_centre(organisation: Organisation) -> bool:
+    return organisation.type is not None and organisation.type.code == CENTRE_TYPE_CODE

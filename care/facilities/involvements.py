@@ -4,9 +4,11 @@ from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, EventKind
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties, describe_period
 from care.facilities.actions import offer_creation
+from care.facilities.outcomes import EndAttachment, KeepAttachment, TransferAttachment
 from care.models import CentreAttachment, DccDeployment, DeclaredActivity
 from care.tones import get_threshold_tone
 from cms.backoffice.display import link_to_record, status_tag
@@ -25,6 +27,8 @@ class CentreAttachments(Involvement[CentreAttachment]):
     end = "end_on"
     position = 40
     related = ("facility", "centre")
+    outcomes = {EventKind.ABSORPTION: [TransferAttachment(), KeepAttachment(), EndAttachment()]}
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def describe(self, row: CentreAttachment, reading: Reading) -> Sentence:
         label = "Rattachement d’un établissement" if row.centre == reading.record else "Rattachement à un 3C"
@@ -46,6 +50,7 @@ class DeclaredActivities(Involvement[DeclaredActivity]):
     topic = Topic.CARE
     organisation = ("organisation",)
     related = ("organisation", "activity")
+    unaffected_by = ALL_EVENTS
 
     def get_current_filter(self) -> Q:
         later = DeclaredActivity.objects.filter(
@@ -78,6 +83,7 @@ class DccDeployments(Involvement[DccDeployment]):
     organisation = ("organisation",)
     position = 55
     related = ("organisation",)
+    unaffected_by = ALL_EVENTS
 
     def get_current_filter(self) -> Q:
         return Q(organisation__isnull=False)

@@ -3,10 +3,12 @@
 from django.db.models import Q, QuerySet
 from django.urls import reverse
 
+from association.involvements.events import ALL_EVENTS, EventKind
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from care.models import TrialSite
 from care.tones import get_recruitment_tone
+from care.trials.outcomes import CloseSite, KeepSite, TransferSite
 from care.trials.rules import Recruitment
 from cms.backoffice.display import link_to_record, status_tag
 
@@ -20,6 +22,14 @@ class Trials(Involvement[TrialSite]):
     topic = Topic.CARE
     organisation = ("organisation",)
     position = 60
+    outcomes = {
+        EventKind.ABSORPTION: [
+            TransferSite("organisation", permission="care.change_trial"),
+            KeepSite(),
+            CloseSite(),
+        ]
+    }
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_current_filter(self) -> Q:
         return ~Q(status=Recruitment.CLOSED)

@@ -47,6 +47,8 @@ def correct_messages(
     """
     messages = Message.objects.filter(pk__in=message_ids).exclude(state__in=[State.CANCELLED, State.REJECTED])
     outcome = apply_to_each(messages.order_by("pk"), lambda message: cancel(message=message, user=user))
+    # The act may be entered again, and its e-mails must not then pass for duplicates.
+    Message.objects.filter(pk__in=message_ids).update(key=None)
     by_reader = defaultdict(list)
     for message, _ in outcome.refused:
         recipient, address = _get_reader(message)

@@ -6,9 +6,11 @@ from typing import Any
 from django.db.models import F, Q, QuerySet
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES, Change
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.french import french_date
+from knowledge.guidelines.outcomes import KeepAuthor, PassReview, WithdrawReview
 from knowledge.models import GuidelineAuthor, GuidelineReview
 
 VIEW_PERMISSIONS = ("knowledge.view_guidelinelifecycle",)
@@ -34,6 +36,8 @@ class GuidelinesWritten(Involvement[GuidelineAuthor]):
     permissions = VIEW_PERMISSIONS
     person = ("person",)
     start = "page__lifecycle__current_version__validated_on"
+    outcomes = dict.fromkeys(DEPARTURES, [KeepAuthor()])
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[GuidelineAuthor]:
         return GuidelineAuthor.objects.filter(page__lifecycle__isnull=False)
@@ -66,16 +70,24 @@ class GuidelinesReviewed(Involvement[GuidelineReview]):
     start = "asked_on"
     line = Line.OPEN
     position = 66
+    outcomes = dict.fromkeys(DEPARTURES, [WithdrawReview(), PassReview()])
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[GuidelineReview]:
         return GuidelineReview.objects.filter(page__lifecycle__isnull=False)
 
     def get_current_filter(self) -> Q:
         """Match the requests that await an answer about the version in preparation."""
+        return self._get_unanswered_filter() & Q(page__lifecycle__reviews_closed_on=None)
+
+    def get_held_filter(self, change: Change) -> Q:
+        """Match those of a closed review too, which may be opened again."""
+        return self._get_unanswered_filter()
+
+    def _get_unanswered_filter(self) -> Q:
         is_first_version = Q(page__lifecycle__current_version=None)
         is_next_version = Q(version__gt=F("page__lifecycle__current_version__number"))
-        is_unanswered = Q(answered_on=None, withdrawn_on=None, page__lifecycle__reviews_closed_on=None)
-        return is_unanswered & (is_first_version | is_next_version)
+        return Q(answered_on=None, withdrawn_on=None) & (is_first_version | is_next_version)
 
     def prepare(self, rows: QuerySet[GuidelineReview], reading: Reading) -> QuerySet[GuidelineReview]:
         return _select_guideline(rows).annotate(is_awaited=self.get_current_filter())

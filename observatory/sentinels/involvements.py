@@ -6,12 +6,14 @@ from typing import Any
 from django.db.models import Count, F, Q, QuerySet
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties, describe_period
 from cms.backoffice.display import link_to_record, status_tag
 from cms.core.french import format_count
 from observatory.models import Answer, Difficulty, Sentinel
 from observatory.sentinels.models import build_is_urgent
+from observatory.sentinels.outcomes import EndSentinel, KeepSentinel, PassSentinel, TransferSentinel
 from observatory.tones import get_severity_tone
 
 
@@ -28,6 +30,12 @@ class Sentinels(Involvement[Sentinel]):
     end = "end_on"
     position = 75
     related = ("person", "organisation")
+    outcomes = {
+        **dict.fromkeys(MOVES, [EndSentinel(), PassSentinel(), KeepSentinel()]),
+        **dict.fromkeys(DEPARTURES, [EndSentinel(), PassSentinel()]),
+        EventKind.ABSORPTION: [TransferSentinel(), EndSentinel(), KeepSentinel()],
+    }
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[Sentinel]:
         """Leave out the appointments that ended on the day they began, which were mistakes."""
@@ -52,6 +60,7 @@ class Answers(Involvement[Answer]):
     organisation = ("organisation",)
     start = "answered_at"
     related = ("cycle", "organisation", "sentinel__person")
+    unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[Answer]:
         return Answer.objects.filter(answered_at__isnull=False)
@@ -86,6 +95,7 @@ class Difficulties(Involvement[Difficulty]):
     position = 0
     related = ("answer__organisation",)
     prefetched = ("forwardings",)
+    unaffected_by = ALL_EVENTS
 
     def get_current_filter(self) -> Q:
         return build_is_urgent()

@@ -329,10 +329,10 @@ def replace_sentinel(
 
 
 @transaction.atomic
-def end_sentinel_role(*, sentinel: Sentinel, user: User | None = None) -> None:
-    """End an appointment today, which invalidates its link."""
+def end_sentinel_role(*, sentinel: Sentinel, on: date | None = None, user: User | None = None) -> None:
+    """End an appointment today or on a past day, which invalidates its link."""
     check_in_office(_lock_sentinel(sentinel))
-    Sentinel.objects.filter(pk=sentinel.pk).update(end_on=max(today(), sentinel.start_on))
+    Sentinel.objects.filter(pk=sentinel.pk).update(end_on=max(on or today(), sentinel.start_on))
     audit.record(sentinel, "observatory.end_sentinel", user=user)
 
 

@@ -140,7 +140,7 @@ class DeleteCollectionView(TransitionView):
     success_message = "la collecte est supprimée."
     consequences = [
         "Personne n’a répondu. La suppression est définitive, et efface les éventuels brouillons.",
-        "Les liens déjà envoyés diront que la demande est annulée. Aucun e-mail n’est envoyé.",
+        "Avant la date limite, un e-mail prévient les structures que la demande est annulée.",
     ]
 
     def perform(self, data: dict) -> None:

@@ -77,7 +77,7 @@ def send_submission_emails(submissions: Sequence[Submission], occasion: str, onc
     """Queue an e-mail to the recipients of each submission.
 
     Args:
-        occasion: "opening", "reminder", "sent_back" or "validated".
+        occasion: "opening", "reminder", "sent_back", "validated" or "cancelled".
         once: Part of the deduplication key. It distinguishes e-mails sent for the same occasion.
     """
     usual_recipients = get_submission_recipients([submission.organisation_id for submission in submissions])
@@ -197,6 +197,8 @@ def check_is_unanswered(collection: Collection) -> None:
 def delete_collection(*, collection: Collection, user: User | None = None) -> None:
     """Delete a collection opened by mistake, with its drafts and the reviews of boards that it asked for.
 
+    Until its due date, the organisations are told that nothing is expected any more.
+
     Raises:
         BusinessRuleError: An organisation has answered, or the collection is already deleted.
     """
@@ -204,10 +206,36 @@ def delete_collection(*, collection: Collection, user: User | None = None) -> No
     if not (current := Collection.objects.filter(pk=collection.pk).first()):
         raise BusinessRuleError("Cette collecte est déjà supprimée.")
     check_is_unanswered(current)
-    board_ids = [board_id for submission in submissions for board_id in submission.board_ids]
-    YearlyReview.objects.filter(year=current.year, board__in=board_ids, answered_on=None).delete()
+    _announce_cancellation(current)
+    _delete_unanswered_reviews(submissions, current.year)
     log(current, "wagtail.delete", user=user, deleted=True)
     current.delete()
+
+
+@transaction.atomic
+def withdraw_submission(*, submission: Submission, user: User | None = None) -> None:
+    """Stop expecting the figures of one organisation, and delete its draft.
+
+    Raises:
+        BusinessRuleError: It has already submitted them.
+    """
+    submission = _lock_submission(submission)
+    if submission.submitted_on:
+        raise BusinessRuleError("Ces données ont déjà été transmises.")
+    _delete_unanswered_reviews([submission], submission.collection.year)
+    audit.record(submission, "wagtail.delete", user=user)
+    submission.delete()
+
+
+def _delete_unanswered_reviews(submissions: Iterable[Submission], year: int) -> None:
+    board_ids = [board_id for submission in submissions for board_id in submission.board_ids]
+    YearlyReview.objects.filter(year=year, board__in=board_ids, answered_on=None).delete()
+
+
+def _announce_cancellation(collection: Collection) -> None:
+    if collection.due_on >= today():
+        awaited = collection.submissions.pending().select_related("organisation", "collection")
+        send_submission_emails(list(awaited), "cancelled")
 
 
 # Submissions: saving, submitting, requesting a correction and validating.

@@ -6,10 +6,12 @@ from django.db.models import F, Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.french import french_date
 from steering.acknowledgements.models import Acknowledgement
+from steering.acknowledgements.outcomes import WithdrawAcknowledgement
 
 
 @register
@@ -22,6 +24,8 @@ class Acknowledgements(Involvement[Acknowledgement]):
     start = "dated_on"
     line = Line.OPEN
     position = 75
+    outcomes = dict.fromkeys(DEPARTURES, [WithdrawAcknowledgement()])
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[Acknowledgement]:
         return Acknowledgement.objects.annotate(dated_on=Coalesce("read_on", "round__opened_on"))

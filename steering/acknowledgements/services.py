@@ -169,6 +169,14 @@ def acknowledge(
 
 
 @transaction.atomic
+def withdraw_request(*, acknowledgement: Acknowledgement, user: User | None = None) -> None:
+    """Stop expecting one person to read a text, which ends their link. A confirmed reading stays."""
+    round = lock_record(acknowledgement.round)
+    if round.acknowledgements.filter(pk=acknowledgement.pk, read_on=None).delete()[0]:
+        audit.record(round, "steering.remove_line", user=user)
+
+
+@transaction.atomic
 def close_reading_round(*, round: AcknowledgementRound, user: User | None = None) -> None:
     check_round_is_open(lock_record(round))
     AcknowledgementRound.objects.filter(pk=round.pk).update(closed_on=today())

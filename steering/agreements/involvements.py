@@ -5,12 +5,26 @@ from collections.abc import Sequence
 from django.db.models import Q
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
 from association.involvements.sentences import add_parties, describe_period
 from cms.backoffice.display import link_to_record, status_tag
 from cms.core.dated import today
 from steering.agreements.models import Agreement
+from steering.agreements.outcomes import (
+    EndAgreement,
+    EndAppointment,
+    KeepAgreement,
+    KeepContact,
+    PassContact,
+    TransferAgreement,
+    VacateAppointment,
+    VacateContact,
+)
 from steering.agreements.status_tones import get_agreement_tone
+
+CHANGE_PERMISSION = "steering.change_agreement"
+CONTACT_OUTCOMES = (PassContact("person", permission=CHANGE_PERMISSION), VacateContact("person"))
 
 
 @register
@@ -25,6 +39,17 @@ class Agreements(Involvement[Agreement]):
     line = Line.OPEN
     position = 58
     related = ("organisation", "person", "renewal")
+    outcomes = {
+        **dict.fromkeys(MOVES, [*CONTACT_OUTCOMES, KeepContact()]),
+        **dict.fromkeys(DEPARTURES, [*CONTACT_OUTCOMES, EndAppointment(), VacateAppointment("person")]),
+        EventKind.LEAVING: [KeepAgreement(), EndAgreement()],
+        EventKind.ABSORPTION: [
+            TransferAgreement("organisation", permission=CHANGE_PERMISSION),
+            EndAgreement(),
+            KeepAgreement(),
+        ],
+    }
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_current_filter(self) -> Q:
         """Match the agreements that are not over, and those that lapsed with no decision about renewal."""

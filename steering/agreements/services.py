@@ -101,6 +101,18 @@ def end_agreement(*, agreement: Agreement, last_on: date, user: User | None = No
     _set_last_day(agreement, last_on, "steering.end", user)
 
 
+@transaction.atomic
+def cut_short(*, agreement: Agreement, last_on: date, user: User | None = None) -> None:
+    """Bring forward the last day of an agreement, even one whose end or renewal is already recorded.
+
+    Raises:
+        BusinessRuleError: The day is before its start.
+    """
+    agreement = lock_record(agreement)
+    agreement.not_renewed = not hasattr(agreement, "renewal")
+    _set_last_day(agreement, last_on, "steering.end", user)
+
+
 def send_agreement_renewal_reminders() -> None:
     """Remind the owner of each agreement that ends soon, once for each `renewal_alert_level`."""
     for agreement in Agreement.objects.to_renew():

@@ -7,14 +7,19 @@ from django.db.models import Case, OuterRef, Q, QuerySet, Subquery, When
 from django.db.models.functions import Coalesce
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
+from association.involvements.outcomes import PassField
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
 from association.involvements.sentences import add_parties, shorten
+from association.people.task_outcomes import PassTask
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import today
 from cms.core.french import french_date
 from steering.projects.models import Partner, Phase, Project, Step
+from steering.projects.outcomes import KeepPartner, TransferPartner
 
 VIEW_PERMISSIONS = ("steering.view_project",)
+CHANGE_PERMISSION = "steering.change_project"
 
 
 def _get_start(project: str) -> Subquery:
@@ -69,6 +74,8 @@ class ProjectsLed(ProjectInvolvement):
     model = Project
     person = ("lead",)
     project = "pk"
+    outcomes = dict.fromkeys(DEPARTURES, [PassField("lead", permission=CHANGE_PERMISSION)])
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def describe(self, row: Project, reading: Reading) -> Sentence:
         return Sentence(format_html("{} : responsable", _name_project(row)), status=_format_phase(row.phase))
@@ -82,6 +89,10 @@ class Partnerships(ProjectInvolvement):
     organisation = ("organisation",)
     project = "project"
     related = ("project", "organisation")
+    outcomes = {
+        EventKind.ABSORPTION: [TransferPartner("organisation", permission=CHANGE_PERMISSION), KeepPartner()]
+    }
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def describe(self, row: Any, reading: Reading) -> Sentence:
         text: str = format_html("{} : partenaire", _name_project(row.project))
@@ -103,6 +114,8 @@ class Steps(Involvement[Step]):
     line = Line.OPEN
     position = 57
     related = ("project",)
+    outcomes = dict.fromkeys(DEPARTURES, [PassTask(permission=CHANGE_PERMISSION)])
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[Step]:
         return Step.objects.annotate(closed_on=Coalesce("done_on", _get_end("project")))

@@ -7,6 +7,9 @@ import pytest
 from django.urls import resolve, reverse
 from wagtail.models import TaskState
 
+from association.involvements.events import EventKind
+from association.life_events.services import Choice
+from association.life_events.undoing import cancel_event
 from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
 from association.people.models import Person, PersonEmail
@@ -22,6 +25,7 @@ from knowledge.guidelines.services import review_requests, reviews
 from knowledge.guidelines.services.review_links import ReviewLink
 from knowledge.models import GuidelineReview
 from tests import factories
+from tests.association.life_events.helpers import enter_event
 from tests.knowledge import factories as knowledge_factories
 from tests.knowledge.drug_factories import create_document
 from tests.public_site import build_file_block, create_image
@@ -316,3 +320,16 @@ def test_guideline_under_review_is_no_page_to_approve(site, create_staff_user):
     submitted(site)
     assert TaskState.objects.reviewable_by(editor).count() == 1
     assert pages_to_review_panel(editor).count == 0
+
+
+def test_review_of_a_dead_reviewer_is_asked_of_somebody_else_and_comes_back_with_its_link(
+    review, create_staff_user
+):
+    url = link()
+    user = create_staff_user(Role.NETWORK_ADMINISTRATOR)
+    choose = {"guideline_review": Choice("pass", reviewer("suite@exemple.invalid"))}
+    event = enter_event(EventKind.DEATH, review.person, user=user, choose=choose)
+    assert again(review).withdrawn_on == today()
+    assert (is_valid(url), is_valid(link())) == (False, True)
+    assert cancel_event(event=event, user=user) == []
+    assert (is_valid(url), is_valid(link())) == (True, False)

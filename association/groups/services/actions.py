@@ -14,6 +14,7 @@ from association.groups.services.active_groups import (
     filter_last_year,
     is_group_member,
     lock_active_group,
+    lock_group,
 )
 from cms.core import audit
 from cms.core.dated import check_not_future, today
@@ -107,6 +108,22 @@ def change_action(
     if changes:
         _log(action, "groups.change_action", user, changes)
     return action
+
+
+@transaction.atomic
+def hand_over_action(*, action: Action, owner: Person | None, user: User | None = None) -> None:
+    """Give an action to another member or to nobody, even in a suspended group.
+
+    Published minutes remain valid, because they say who took it on that day.
+
+    Raises:
+        BusinessRuleError: The new owner is not a member today.
+    """
+    _check_owner(lock_group(action.group), owner)
+    before = copy(action)
+    action.owner = owner
+    action.save(update_fields=["owner", "updated_at"])
+    _log(action, "groups.change_action", user, _get_changes(before, action))
 
 
 @transaction.atomic

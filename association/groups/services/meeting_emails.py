@@ -17,7 +17,9 @@ from association.meetings.emails import (
     get_calendar_event,
     get_email_context,
     get_organiser,
+    get_outdated_context,
 )
+from association.meetings.schedule import Slot
 from association.people.models import Person
 from association.people.services.departures import get_email_before_departure
 from cms.links.tokens import PersonalLink
@@ -28,6 +30,8 @@ from cms.mail.services import queue_email
 
 #: The link expires this long after the meeting, because a group often reuses its videoconference URL.
 LINK_LIFETIME_AFTER_MEETING = timedelta(days=1)
+#: These e-mails name the date that their reader last heard.
+CORRECTING_KINDS = ("invitation_withdrawn", "meeting_cancelled", "meeting_changed")
 STATUS_BY_ANSWER = {
     "": ParticipationStatus.NEEDS_ACTION,
     Invitee.Answer.ON_SITE: ParticipationStatus.ACCEPTED,
@@ -81,15 +85,18 @@ def send_emails(
     invitees: Iterable[Invitee],
     kind: str,
     *,
-    occasion: str | int,
+    occasion: str | int | None,
     withdrawn: bool = False,
+    former_slot: Slot | None = None,
     **context: object,
 ) -> NotificationResult:
     """Queue one kind of e-mail, such as "convocation", for each invitee who has an e-mail address.
 
     Args:
-        occasion: Part of the idempotency key: an invitee gets one e-mail per kind and occasion.
+        occasion: Part of the idempotency key: an invitee gets one e-mail per kind and occasion. It is None
+            where adding or deleting the invitee already makes the e-mail happen once.
         withdrawn: Attach a calendar file that removes the event, even if the meeting still takes place.
+        former_slot: The date that the meeting had, if it has just moved.
         **context: Extra template context.
     """
     result = NotificationResult(meeting)
@@ -101,11 +108,12 @@ def send_emails(
         if not email:
             result.without_email.append(invitee.person)
             continue
+        heard = get_outdated_context(meeting, email, default=former_slot) if kind in CORRECTING_KINDS else {}
         queue_email(
             kind=f"groups.{kind}",
             to=email,
             template=f"association/groups/emails/{kind}.html",
-            context=get_invitee_email_context(meeting, invitee, documents) | context,
+            context=get_invitee_email_context(meeting, invitee, documents) | heard | context,
             recipient=invitee.person,
             invitation=Invitation(
                 event=event,
@@ -114,7 +122,7 @@ def send_emails(
                 status=STATUS_BY_ANSWER[invitee.answer],
                 record=invitee,
             ),
-            key=f"groups.{kind}:{invitee.pk}:{occasion}",
+            key=None if occasion is None else f"groups.{kind}:{invitee.pk}:{occasion}",
         )
         result.queued_count += 1
     return result

@@ -22,6 +22,7 @@ from association.groups.services.invitations import sync_meeting_invitations, wi
 from association.groups.services.meeting_emails import send_emails
 from association.meetings.changes import describe_changes, get_logistics
 from association.meetings.emails import NotificationResult
+from association.meetings.schedule import Slot
 from association.meetings.services import (
     get_location_errors,
     record_cancellation,
@@ -31,7 +32,6 @@ from association.meetings.services import (
 from association.records.changes import apply_changes
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, get_refusal
-from cms.core.french import french_date
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
@@ -117,7 +117,7 @@ def change(
     check_action_allowed(meeting, GroupMeetingAction.CHANGE)
     values = {name: value.strip() if isinstance(value, str) else value for name, value in values.items()}
     before = get_logistics(meeting)
-    previous_day = meeting.day
+    former_slot = Slot(meeting.starts_at, meeting.ends_at)
     is_notice_only = notify and all(getattr(meeting, name) == value for name, value in values.items())
     if is_notice_only and _was_just_announced(meeting):
         raise BusinessRuleError("Les invités viennent d’être prévenus.")
@@ -150,9 +150,9 @@ def change(
         again=again,
         changes=announced_changes,
         changed_fields=list(changes),
-        previous_day=french_date(previous_day, "j F") if previous_day != meeting.day else "",
+        former_slot=former_slot,
     )
-    result += sync_meeting_invitations(meeting=meeting, user=user)
+    result += sync_meeting_invitations(meeting=meeting, former_slot=former_slot, user=user)
     _log(meeting, "groups.change_meeting", user, changes=changes, data=_get_email_counts(result))
     return result
 

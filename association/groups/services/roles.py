@@ -8,15 +8,16 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 
-from association.groups.models import GroupRole, WorkingGroup
+from association.groups.models import GroupRole, Invitee, WorkingGroup
 from association.groups.rules.periods import exists_throughout
-from association.groups.services.invitations import sync_invitations
+from association.groups.services.invitations import sync_invitations, update_organisations
 from association.records.term_services import TermService
 from association.records.terms import TermConflict
 from cms.core.dated import has_ended, today
 from cms.mail.services import queue_email
 
 if TYPE_CHECKING:
+    from association.organisations.models import Organisation
     from association.people.models import Person, User
 
 
@@ -52,11 +53,34 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
     def designate(self, *, replace: bool = False, user: User | None = None, **values: object) -> GroupRole:
         """Create a role and e-mail the new member, unless they are a guest or the role is an old one."""
         row = super().designate(replace=replace, user=user, **values)
-        is_news = row.start_on >= today() - MAX_NOTICE_DELAY and not has_ended(row)
-        if is_news and row.role != GroupRole.Role.GUEST:
+        if self.is_announced(row):
             self.notify(row, user)
         self.after_change(row, user)
         return row
+
+    def is_announced(self, row: GroupRole) -> bool:
+        """Return whether the holder of a new role is e-mailed."""
+        is_news = row.start_on >= today() - MAX_NOTICE_DELAY and not has_ended(row)
+        return is_news and row.role != GroupRole.Role.GUEST
+
+    @transaction.atomic
+    def change_organisation(
+        self, *, row: GroupRole, organisation: Organisation | None, on: date, user: User | None = None
+    ) -> GroupRole:
+        """Continue a role for another organisation from a day, and return the row that holds from then.
+
+        The time before stays with the former one. The holder keeps their invitations, and gets no e-mail.
+        """
+        row = self._lock_and_reload(row)
+        if row.start_on >= on:
+            following = self.correct(row=row, organisation=organisation, user=user)
+        else:
+            kept = {name: getattr(row, name) for name in ("group", "person", "role", "end_on", "decision")}
+            self._validate_end_date(row, on, "early")
+            self.end_locked(row, on, user)
+            following = super().designate(organisation=organisation, start_on=on, user=user, **kept)
+        update_organisations(invitees=Invitee.objects.filter(meeting__group=row.group, person=row.person))
+        return following
 
     def notify(self, row: GroupRole, user: User | None) -> None:
         """E-mail somebody that they have a role in a group, at most once a day."""

@@ -170,6 +170,14 @@ def propose(*, entry: Entry, values: dict[str, object], checked: bool, user: Use
     return entry
 
 
+@transaction.atomic
+def remove_coordinator(*, board: TumorBoard, user: User | None = None) -> None:
+    """Take its coordinator off a board at once, even under strict settings, because the role gives access."""
+    board = lock_entry(board)
+    audit.record(board, "care.propose", user=user, changes={"coordinator": [board.coordinator, None]})
+    _save_entry(board, {"coordinator": None})
+
+
 def _drop_unsent(entry: Entry, fields: Iterable[str], *, by_staff: bool) -> None:
     unsent = entry.changes.filter(field__in=fields, state__in=Change.UNSENT_STATES)
     protected_changes = () if by_staff else unsent.select_related("proposed_by")

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING
@@ -192,6 +193,33 @@ def apply_stop(trial: Trial, status: str) -> None:
         )
         site.register_status = status
         site.save()
+
+
+@contextmanager
+def _change_site(site: TrialSite, user: AbstractUser | None) -> Iterator[None]:
+    """Lock the trial of a site, then save and log what the block sets on the site."""
+    trial = lock_trials([site.trial_id])[site.trial_id]
+    before = describe_sites(trial)
+    yield
+    site.save()
+    trial.save()
+    audit.record(trial, "care.update_sites", changes={"sites": [before, describe_sites(trial)]}, user=user)
+
+
+@transaction.atomic
+def move_site(*, site: TrialSite, organisation: Organisation, user: AbstractUser | None = None) -> None:
+    """Put a site under the facility that now runs it. It keeps its town."""
+    with _change_site(site, user):
+        site.organisation = organisation
+        site.is_matched = True
+
+
+@transaction.atomic
+def close_site(*, site: TrialSite, user: AbstractUser | None = None) -> None:
+    """Record that a site recruits no more."""
+    with _change_site(site, user):
+        set_local_status(site, Recruitment.CLOSED)
+        site.closes_on = None
 
 
 @transaction.atomic

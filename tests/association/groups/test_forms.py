@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.groups.backoffice.meeting_actions import StaffAttendanceForm
-from association.groups.forms import NotesForm
+from association.groups.forms import EditMeetingForm, NotesForm
 from association.groups.models import GroupMeeting
 from association.groups.services import decisions, meetings
 from cms.backoffice.roles import Role
@@ -154,3 +154,19 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, create_staff_u
     assert not workspace.paul.group_roles.exists(), "somebody added by mistake is removed the same day"
     post("grouprole:terminer", "lead_member_end", workspace.member.pk, on=in_days(5))
     assert workspace.marc.group_roles.get().last_day == in_days(5)
+
+
+def test_mode_and_video_link_of_a_convened_meeting_stay_in_agreement():
+    meeting = create_convened_meeting("Durand", mode="on_site", link="")
+    link = "https://visio.exemple.invalid/sein"
+
+    def edit(**changes):
+        form = EditMeetingForm(meeting_data(**changes), meeting=meeting)
+        assert form.is_valid()
+        return meetings.change(meeting=meeting, **form.cleaned_data).meeting
+
+    meeting = edit(link=link)
+    assert meeting.mode == "mixed"
+    assert "Je participe à distance" in get_group_emails(meeting.invitees.get().person)[-1].text
+    meeting = edit(link=link, mode="on_site")
+    assert (meeting.mode, meeting.link) == ("on_site", "")

@@ -99,7 +99,7 @@ def test_who_has_not_answered_for_every_date_is_reminded_once_a_day(owner):
 
 
 def test_an_added_date_is_put_to_those_who_never_answered_for_it(owner):
-    answer("Albi", {FIRST: "yes"})
+    answer("Albi", {FIRST: "no"})
 
     with record_effects() as effects:
         date_polls.withdraw_date(owner=owner, key=FIRST.key)
@@ -161,3 +161,20 @@ def test_the_export_of_a_person_gives_the_dates_that_they_answered_for(owner):
     text = policy.export_columns["Réponses"](DatePollInvitee.objects.get(person=person))
 
     assert flatten(text) == flatten(f"{format_meeting_time(SECOND)} : Si besoin")
+
+
+def test_withdrawn_date_is_announced_to_those_who_keep_it_free(owner):
+    answer("Albi", {FIRST: "if_needed"})
+    answer("Brive", {FIRST: "no", SECOND: "yes"})
+    with record_effects() as effects:
+        date_polls.withdraw_date(owner=owner, key=FIRST.key)
+    assert (effects.actions, effects.emails) == (["meetings.change_poll"], emails_to("Albi"))
+    assert flatten(format_meeting_time(FIRST)) in flatten(effects.messages[0].text)
+    assert DatePollInvitee.objects.get(person__last_name="Albi").answers == {}
+
+
+def test_cancelled_poll_is_announced_to_all_who_were_asked(owner):
+    with record_effects() as effects:
+        date_polls.cancel_poll(owner=owner)
+    assert not DatePoll.objects.exists()
+    assert (effects.actions, effects.emails) == (["meetings.close_poll"], emails_to("Albi", "Brive"))

@@ -119,6 +119,14 @@ def test_deletion_takes_only_the_unanswered_reviews_that_the_collection_asked_fo
         services.delete_collection(collection=submission.collection)
 
 
+def test_deletion_is_announced_to_whoever_was_given_the_due_date(submission):
+    Submission.objects.update(address="chiffres@3c.invalid")
+    with record_effects() as effects:
+        services.delete_collection(collection=submission.collection)
+    assert effects.emails == [("observatory.submission", "chiffres@3c.invalid")]
+    assert effects.messages[0].subject.startswith("Demande annulée")
+
+
 def test_answered_collection_cannot_be_deleted(submission):
     Submission.objects.update(submitted_on=TODAY)
     with pytest.raises(BusinessRuleError, match="a déjà répondu"):
