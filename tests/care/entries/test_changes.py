@@ -7,10 +7,10 @@ from care.models import CareService, Change, DirectorySettings, TumorBoard
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.care import factories as care_factories
-from tests.care.factories import LONG_AGO, create_entry, days_from_today, reload_entry
+from tests.care.factories import LONG_AGO, create_board, create_entry, days_from_today, reload_entry
 from tests.care.helpers import read_fields
 from tests.effects import record_effects
-from tests.factories import today
+from tests.factories import create_person, today
 
 pytestmark = pytest.mark.usefixtures("manager")
 SECRETARY = "maryse@3c.invalid"
@@ -305,3 +305,11 @@ def test_provisional_entry_is_taken_down_only_if_its_opening_is_refused(board, f
     lines = [Change(field=field, state="refused"), Change(field="cost", state="refused")]
     changes.apply_decisions(reload_entry(board), lines, today())
     assert read_fields(board, "validated_on") == (LONG_AGO if field else None)
+
+
+def test_coordinator_is_removed_without_a_request(db):
+    board = create_board(coordinator=create_person().pk)
+    with record_effects() as effects:
+        changes.remove_coordinator(board=board)
+    assert (reload_entry(board).coordinator, board.changes.count()) == (None, 0)
+    assert (effects.actions, effects.emails) == (["care.propose"], [])

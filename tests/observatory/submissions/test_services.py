@@ -114,17 +114,24 @@ def test_deletion_takes_only_the_unanswered_reviews_that_the_collection_asked_fo
     with record_effects() as effects:
         services.delete_collection(collection=submission.collection)
     assert (Collection.objects.get(), set(YearlyReview.objects.all())) == (other, kept)
-    assert (effects.actions, effects.emails) == (["wagtail.delete"], [])
+    assert (effects.actions, effects.emails) == (
+        ["wagtail.delete"],
+        [("observatory.submission", "maryse@3c.invalid")],
+    )
+    assert effects.messages[0].subject.startswith("Demande annulée")
     with pytest.raises(BusinessRuleError, match="déjà supprimée"):
         services.delete_collection(collection=submission.collection)
 
 
-def test_deletion_is_announced_to_whoever_was_given_the_due_date(submission):
-    Submission.objects.update(address="chiffres@3c.invalid")
+def test_one_submission_is_withdrawn_unless_it_was_sent(submission):
+    Submission.objects.update(submitted_on=TODAY)
+    with pytest.raises(BusinessRuleError, match="déjà été transmises"):
+        services.withdraw_submission(submission=submission)
+    Submission.objects.update(submitted_on=None)
     with record_effects() as effects:
-        services.delete_collection(collection=submission.collection)
-    assert effects.emails == [("observatory.submission", "chiffres@3c.invalid")]
-    assert effects.messages[0].subject.startswith("Demande annulée")
+        services.withdraw_submission(submission=submission)
+    assert not Submission.objects.filter(pk=submission.pk).exists()
+    assert (effects.actions, effects.emails) == (["wagtail.delete"], [])
 
 
 def test_answered_collection_cannot_be_deleted(submission):

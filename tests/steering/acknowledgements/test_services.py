@@ -123,3 +123,13 @@ def test_nobody_is_reminded_long_after_the_due_date(reading):
     with record_effects() as effects:
         services.send_acknowledgement_reminders()
     assert effects.emails == []
+
+
+def test_request_is_withdrawn_unless_the_text_was_read(reading):
+    read, unread = reading.acknowledgements.all()
+    services.acknowledge(round=reading, acknowledgements=[read])
+    with record_effects() as effects:
+        for acknowledgement in (read, unread):
+            services.withdraw_request(acknowledgement=acknowledgement)
+    assert reading.acknowledgements.get() == read
+    assert (effects.actions, effects.emails) == (["steering.remove_line"], [])

@@ -84,3 +84,12 @@ def test_expiry_alert_goes_to_the_owner_then_to_management_if_the_owner_left(cre
     services.send_agreement_renewal_reminders()
     assert get_reminders() == [(user.email, "À renouveler : Label") for user in (paul, claire)]
     assert find_in_reminders("Dernier rappel") == [False, True]
+
+
+def test_agreement_whose_end_is_recorded_can_be_cut_short(db):
+    agreement = create_agreement(last_on=days_from_today(90), not_renewed=True)
+    with record_effects() as effects:
+        services.cut_short(agreement=agreement, last_on=days_from_today(-1))
+    agreement.refresh_from_db()
+    assert (agreement.last_on, agreement.status_display) == (days_from_today(-1), "Terminée")
+    assert (effects.actions, effects.emails) == (["steering.end"], [])

@@ -9,7 +9,7 @@ from association.groups.services import actions, active_groups
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.groups.factories import create_meeting
-from tests.association.groups.helpers import in_days
+from tests.association.groups.helpers import create_planned_meeting, in_days
 from tests.effects import record_effects
 
 
@@ -101,3 +101,14 @@ def test_action_is_finished_or_dropped_once(group):
     for action, message in ((done, "déjà terminée"), (dropped, "abandonnée")):
         with pytest.raises(BusinessRuleError, match=message):
             actions.finish_action(action=action)
+
+
+def test_action_is_handed_over_without_outdating_the_minutes(workspace):
+    meeting = create_planned_meeting(workspace.group, convened=False)
+    GroupMeeting.objects.update(minutes_version=1)
+    action = workspace.group.actions.create(text="Relire", owner=workspace.marc, meeting=meeting)
+    with record_effects() as effects:
+        actions.hand_over_action(action=action, owner=workspace.anne)
+    assert workspace.group.actions.get().owner == workspace.anne
+    assert not GroupMeeting.objects.get(pk=meeting.pk).has_outdated_minutes
+    assert (effects.actions, effects.emails) == (["groups.change_action"], [])

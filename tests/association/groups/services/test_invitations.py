@@ -1,9 +1,10 @@
 """Tests that the list of a convened meeting follows the members of its group."""
 
+from association.groups.models import Invitee
 from association.groups.services import invitations
 from tests import factories
 from tests.association.groups.factories import create_invitee, create_role
-from tests.association.groups.helpers import in_days, move_to_past
+from tests.association.groups.helpers import create_planned_meeting, in_days, move_to_past
 from tests.effects import record_effects
 
 
@@ -35,3 +36,14 @@ def test_invitation_to_a_past_meeting_is_withdrawn_silently(meeting, anne, marc)
         )
     assert meeting.invitees.get().person == anne
     assert (effects.actions, effects.emails) == (["groups.withdraw_invitation"], [])
+
+
+def test_only_coming_meetings_follow_the_organisation_of_an_invitee(workspace):
+    past = move_to_past(create_planned_meeting(workspace.group, days=2))
+    coming = create_planned_meeting(workspace.group)
+    Invitee.objects.update(organisation=None)
+    with record_effects() as effects:
+        invitations.update_organisations(invitees=Invitee.objects.all())
+    assert {row.organisation for row in past.invitees.all()} == {None}
+    assert {row.organisation for row in coming.invitees.all()} == {workspace.hospital}
+    assert (effects.actions, effects.emails) == ([], [])

@@ -8,7 +8,7 @@ from care.trials.services.sites import SiteChange
 from cms.core.errors import BusinessRuleError
 from tests.care.factories import LONG_AGO, MENDE, create_facility, days_from_today
 from tests.care.helpers import read_fields
-from tests.care.trials.factories import create_bare_trial, create_site
+from tests.care.trials.factories import create_bare_trial, create_site, create_trial
 from tests.effects import record_effects
 from tests.factories import today
 from tests.shared_fixtures import shared_fixture
@@ -240,3 +240,17 @@ def test_typed_site_joins_only_a_site_of_its_own_trial_whose_details_stand(trial
     sites.absorb_typed_sites([trial.pk, lone.pk])
     assert list(trial.sites.values_list("phone", "closes_on")) == [(OTHER_PHONE, days_from_today(5))]
     assert (lone.sites.get().status, left_alone.sites.count()) == ("suspended", 2)
+
+
+def test_site_keeps_its_town_under_another_facility_and_can_close(db):
+    trial = create_trial()
+    facility = create_facility()
+    with record_effects() as effects:
+        sites.move_site(site=trial.sites.get(), organisation=facility)
+        sites.close_site(site=trial.sites.get())
+    assert trial.sites.values_list("organisation", "town", "status").get() == (
+        facility.pk,
+        "Toulouse",
+        "closed",
+    )
+    assert (effects.actions, effects.emails) == (["care.update_sites"] * 2, [])
