@@ -92,6 +92,8 @@ class Outcome[Row: Model]:
         needs_successor: Whether the row passes to somebody, who is then `Change.successor`.
         is_dated: Whether it writes the date of the event into the rows. It is then applied as soon as a
             future event is entered. Any other outcome waits for the day.
+        needs_confirmation: Whether it becomes a task when nobody on the staff has read the consequences of
+            the event, as in Mon espace or an import. What only keeps a row, or is the event itself, does not.
         stage: Outcomes are applied from the lowest stage to the highest.
         unwatched: The columns whose later change does not prevent an undo.
     """
@@ -101,6 +103,7 @@ class Outcome[Row: Model]:
     permission = ""
     needs_successor = False
     is_dated = False
+    needs_confirmation = True
     stage = 50
     unwatched: tuple[str, ...] = ()
 

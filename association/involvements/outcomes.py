@@ -22,6 +22,7 @@ class Keep(Outcome):
     code = "keep"
     label = "Continue"
     is_dated = True
+    needs_confirmation = False
 
     def get_watched_rows(self, row: Any, change: Change) -> list[QuerySet]:
         return []

@@ -10,6 +10,9 @@ from association.involvements.events import PERSON_EVENTS, EventKind
 from association.involvements.registry import ORGANISATION, PERSON
 from cms.core.account_field import account_field
 
+#: The key of `LifeEvent.details` behind `is_unconfirmed`.
+UNCONFIRMED = "unconfirmed"
+
 
 def _party(model: str, label: str) -> models.ForeignKey:
     return models.ForeignKey(
@@ -55,6 +58,11 @@ class LifeEvent(models.Model):
     def record(self) -> Any:
         """The person or the organisation to whom it happens."""
         return self.person if self.kind in PERSON_EVENTS else self.organisation
+
+    @property
+    def is_unconfirmed(self) -> bool:
+        """Whether it came by a door that does not show its consequences, which are then left to staff."""
+        return bool(self.details.get(UNCONFIRMED))
 
     def get_backoffice_url(self) -> str:
         return reverse("life_event", args=[self.pk])

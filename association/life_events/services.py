@@ -102,8 +102,13 @@ def apply_due_events() -> None:
         except BusinessRuleError as error:
             LifeEvent.objects.filter(pk=event.pk).update(refusal=str(error))
     for event in LifeEvent.objects.filter(steps__state=Step.State.TO_DECIDE).distinct():
-        open_ids = [step.pk for step, _ in get_tasks(event, None)]
-        event.steps.filter(state=Step.State.TO_DECIDE).exclude(pk__in=open_ids).delete()
+        drop_settled_tasks(event)
+
+
+def drop_settled_tasks(event: LifeEvent) -> None:
+    """Delete the tasks of an event whose rows need no decision any more."""
+    open_ids = [step.pk for step, _ in get_tasks(event, None)]
+    event.steps.filter(state=Step.State.TO_DECIDE).exclude(pk__in=open_ids).delete()
 
 
 @transaction.atomic
@@ -184,7 +189,8 @@ def _choose(step: Step, item: Item, choice: Choice | None, user: User | None) ->
     lacks_successor = outcome.needs_successor and step.successor is None
     if choice and lacks_successor:
         raise BusinessRuleError("Indiquez à qui passe chaque élément qui change de mains.")
-    if not allowed or lacks_successor:
+    awaits_staff = choice is None and step.event.is_unconfirmed and outcome.needs_confirmation
+    if not allowed or lacks_successor or awaits_staff:
         _make_task(step, outcome)
 
 

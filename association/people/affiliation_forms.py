@@ -1,4 +1,4 @@
-"""The forms that start and end a post, for staff and for the person in Mon espace."""
+"""The form that starts a post, for staff and in Mon espace, and the one that ends it in Mon espace."""
 
 from datetime import date
 

@@ -45,6 +45,12 @@ def build_action(label: str, slug: str, reading: Reading, **query: Any) -> Actio
     return Action(label, reverse(f"person:{slug}", args=[reading.record.pk], query=query))
 
 
+def build_event_action(label: str, kind: EventKind, post: Affiliation) -> Action:
+    """Return the link to « Signaler un changement », opened on an event and a post."""
+    query = {"evenement": kind, "post": post.pk}
+    return Action(label, reverse("life_event_person", args=[post.person_id], query=query))
+
+
 @register
 class ContactDetails(Involvement[PersonEmail]):
     """The telephone and the addresses, read on the record itself. Its « Fiche » has their actions."""
@@ -130,11 +136,11 @@ class Posts(Involvement[Affiliation]):
     def get_row_actions(self, row: Affiliation, reading: Reading) -> list[Action]:
         if row.end_on or not can_act(reading):
             return []
-        labels = {"changer-de-fonction": "Changer de fonction"}
+        actions = [build_event_action("Changer de fonction", EventKind.FUNCTION, row)]
         if not row.main:
-            labels["affiliation-principale"] = "Choisir comme poste principal"
-        labels["terminer-affiliation"] = "Terminer ce poste"
-        return [build_action(label, slug, reading, poste=row.pk) for slug, label in labels.items()]
+            label = "Choisir comme poste principal"
+            actions.append(build_action(label, "affiliation-principale", reading, poste=row.pk))
+        return [*actions, build_event_action("Terminer ce poste", EventKind.POST_END, row)]
 
     def get_actions(self, reading: Reading) -> list[Action]:
         if reading.is_person:

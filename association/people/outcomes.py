@@ -54,6 +54,7 @@ class LeavePost(EndPost):
     """A post that a move ends shows its last day as soon as the move is entered."""
 
     is_dated = True
+    needs_confirmation = False
 
     def is_possible(self, row: Affiliation, change: Change) -> bool:
         return is_left(row, change)

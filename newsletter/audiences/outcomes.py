@@ -76,6 +76,7 @@ class ChangeContactEmployer(FieldOutcome):
 
     code = "employer"
     label = "Son organisation est mise à jour"
+    needs_confirmation = False
 
     def is_possible(self, row: Contact, change: Change) -> bool:
         names = Organisation.objects.filter(pk__in=change.left_ids).values_list("name", "display_name")

@@ -4,7 +4,7 @@ from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from association.people.affiliation_forms import BeginAffiliationForm, EndAffiliationForm
+from association.people.affiliation_forms import BeginAffiliationForm
 from association.people.backoffice.fields import OrganisationField
 from association.people.models import Affiliation, Consent, ConsentPurpose, Person, PersonEmail
 from association.people.services import affiliations, consents, duplicates, public_profiles
@@ -35,16 +35,6 @@ class ChooseAffiliationForm(forms.Form):
         self.fields["affiliation"].queryset = open_ended
         if open_ended.count() == 1:
             self.fields["affiliation"].initial = open_ended.first()
-
-
-class StaffEndAffiliationForm(ChooseAffiliationForm, EndAffiliationForm):
-    field_order = ["affiliation"]
-
-
-class ChangeAffiliationForm(ChooseAffiliationForm):
-    function = forms.CharField(label="Nouvelle fonction", max_length=120, required=False)
-    service = forms.CharField(label="Nouveau service", max_length=120, required=False)
-    on = DatePickerField("À partir du", initial=today)
 
 
 class ConsentForm(forms.Form):
@@ -141,37 +131,6 @@ class BeginAffiliationView(PersonActionView):
 
     def perform(self, data):
         return affiliations.begin_affiliation(person=self.object, user=self.request.user, **data).person
-
-
-class ChangeAffiliationView(PersonActionView):
-    slug = "changer-de-fonction"
-    label = "Changer de fonction"
-    icon = "edit"
-    form_class = ChangeAffiliationForm
-    success_message = "la nouvelle fonction est enregistrée."
-    consequences = ["La nouvelle fonction commence ce jour-là. L’ancienne reste dans l’historique."]
-
-    def perform(self, data):
-        changes = {name: data[name] for name in ("function", "service") if data[name]}
-        changed = affiliations.change_affiliation(
-            affiliation=data["affiliation"], on=data["on"], user=self.request.user, **changes
-        )
-        return changed.person
-
-
-class EndAffiliationView(PersonActionView):
-    slug = "terminer-affiliation"
-    label = "Terminer un poste"
-    icon = "cross"
-    form_class = StaffEndAffiliationForm
-    is_destructive = True
-    success_message = "le poste est terminé."
-
-    def perform(self, data):
-        ended = affiliations.end_affiliation(
-            affiliation=data["affiliation"], on=data["on"], user=self.request.user
-        )
-        return ended.person
 
 
 class MainAffiliationView(PersonActionView):

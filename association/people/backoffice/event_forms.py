@@ -10,6 +10,8 @@ from association.involvements.events import EventKind
 from association.life_events.forms import EventForm
 from association.life_events.models import LifeEvent
 from association.organisations.models import Organisation
+from association.people.addresses.forms import CHECK_IDENTITY_ADVICE
+from association.people.addresses.services import check_can_replace
 from association.people.backoffice.fields import OrganisationField, PersonField
 from association.people.models import Affiliation, Person
 from association.people.moves import build_post_end
@@ -17,6 +19,7 @@ from association.people.services.names import NAME_FIELDS
 from cms.backoffice.fields import DatePickerField, LastDayField
 from cms.core.cleaners import canonical_email
 from cms.core.dated import ends_after_q, today
+from cms.core.errors import BusinessRuleError
 
 #: The prefix of the choice that ends all the posts at a legal entity, before its key.
 ALL_POSTS = "tous-"
@@ -64,7 +67,7 @@ class EmployerForm(PostsForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         if former := self.record.preferred_email:
-            self.fields["address"].help_text = f"Elle remplace {former}. Laissez vide si rien ne change."
+            self.fields["address"].help_text = f"Facultatif : elle remplace {former}. {CHECK_IDENTITY_ADVICE}"
         if not self.posts:
             del self.fields["organisation"]
             return
@@ -96,13 +99,24 @@ class EmployerForm(PostsForm):
             )
         return organisation
 
+    def clean_address(self) -> str:
+        """Return the new address, or "" if the person keeps theirs."""
+        address = canonical_email(self.cleaned_data["address"])
+        former = self.record.preferred_email or ""
+        if address in ("", former):
+            return ""
+        user: Any = self.user
+        try:
+            check_can_replace(person=self.record, former=former, address=address, user=user)
+        except BusinessRuleError as error:
+            raise forms.ValidationError(str(error)) from None
+        return address
+
     def build_event(self) -> LifeEvent:
         data = self.cleaned_data
         details = {"function": data["function"], "service": data["service"]}
-        address = canonical_email(data["address"])
-        former = self.record.preferred_email or ""
-        if address and address != former:
-            details |= {"former": former, "address": address}
+        if data["address"]:
+            details |= {"former": self.record.preferred_email or "", "address": data["address"]}
         return LifeEvent(
             kind=EventKind.EMPLOYER,
             on=data["on"],

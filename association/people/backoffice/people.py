@@ -2,6 +2,8 @@
 
 from django.db.models import BooleanField, ExpressionWrapper, OuterRef, Q, Subquery
 from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.html import format_html
 from wagtail.admin import messages
 from wagtail.admin.panels import (
     FieldPanel,
@@ -14,6 +16,7 @@ from wagtail.admin.ui.tables import BooleanColumn, Column
 
 from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsPanel
 from association.custom_fields.lists import CustomColumnsMixin, TagView
+from association.involvements.events import EventKind
 from association.involvements.revert_view import RevertViewSet
 from association.people.backoffice import actions, contact_actions
 from association.people.backoffice.declarations import EnterSignedDeclarationView
@@ -39,12 +42,13 @@ from cms.core.errors import BusinessRuleError
 NOTES_HELP_TEXT = (
     "Visibles par l’équipe, et par la personne dans « Mes données ». N’indiquez aucune donnée de santé."
 )
+NAME_HELP_TEXT = (
+    'Corrigez ici une faute de frappe. Si la personne change de nom, <a href="{}">signalez ce changement</a>.'
+)
 
 PERSON_ACTION_VIEWS = (
     actions.ConfirmIdentityView,
     actions.BeginAffiliationView,
-    actions.ChangeAffiliationView,
-    actions.EndAffiliationView,
     actions.MainAffiliationView,
     contact_actions.RemoveEmailView,
     contact_actions.RevokeCalendarView,
@@ -81,6 +85,12 @@ PERSON_FORM_PANELS = [
 
 
 class PersonForm(CustomFieldsModelForm):
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        if self.instance.pk and not self.instance.has_departed():
+            url = reverse("life_event_person", args=[self.instance.pk], query={"evenement": EventKind.NAME})
+            self.fields["last_name"].help_text = format_html(NAME_HELP_TEXT, url)
+
     def clean(self):
         """Compare the addresses with each other: Wagtail only checks them one by one."""
         emails = self.formsets["emails"]

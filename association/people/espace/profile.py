@@ -14,12 +14,13 @@ from django.urls import reverse
 from django.utils.decorators import method_decorator
 from django.views.generic import FormView, TemplateView, View
 
+from association.life_events.models import Step
 from association.organisations.models import Organisation
 from association.people.affiliation_forms import BeginAffiliationForm, EndAffiliationForm
 from association.people.espace.forms import EmailForm, ProfileForm
 from association.people.espace.pages import PersonalAreaMixin, locks_own_person
 from association.people.espace.registry import EspacePanel, register_espace_panel
-from association.people.services import affiliations, email_verification, own_profile
+from association.people.services import affiliations, email_verification, own_profile, post_ends
 from association.people.services.public_profiles import get_published_profiles
 from cms.core.cleaners import normalize_text
 from cms.core.dated import has_ended, today
@@ -232,4 +233,6 @@ class EndAffiliationView(ProfileFormView):
         return super().get_context_data(**kwargs) | {"lead": str(self.affiliation)}
 
     def perform(self, data):
-        affiliations.end_affiliation(affiliation=self.affiliation, on=data["on"], user=self.request.user)
+        event = post_ends.report_post_end(post=self.affiliation, on=data["on"], user=self.request.user)
+        if event.steps.filter(state=Step.State.TO_DECIDE).exists():
+            self.success_message += " Le réseau va examiner les fonctions et inscriptions liées à ce poste."

@@ -124,7 +124,7 @@ class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
         created = get_created_person_ids(audit_builder.batch)
         people = Person.objects.in_bulk(created.values())
         created_people = {identity: people[pk] for identity, pk in created.items() if identity}
-        written = write_people(plans, created_people)
+        written = write_people(plans, created_people, audit_builder.user)
         related = snapshot_related_records({result.person.pk for result in written})
         _refresh_earlier_effects(audit_builder.batch, written, related)
         effects = []
@@ -164,7 +164,7 @@ class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
 
     def restore(self, effects, audit_builder):
         undone_rows = undo_people_import(
-            [(effect.object_id, effect.undo_data, effect.before) for effect in effects]
+            [(effect.object_id, effect.undo_data, effect.before) for effect in effects], audit_builder.user
         )
         return [
             audit_builder.build_entry(undone.person, RESTORE, line=effect.row.line, deleted=undone.is_deleted)

@@ -79,16 +79,20 @@ def end_affiliation(*, affiliation: Affiliation, on: date, user: User | None = N
     """
     person = Person.objects.locked(affiliation.person)
     affiliation = Affiliation.objects.select_for_update(of=("self",)).get(pk=affiliation.pk, person=person)
+    check_can_end(affiliation, on)
+    affiliation.end_on = on
+    affiliation.save(update_fields=["end_on"])
+    _log(affiliation, "people.end_affiliation", user)
+    return affiliation
+
+
+def check_can_end(affiliation: Affiliation, on: date) -> None:
     if has_ended(affiliation, on):
         raise BusinessRuleError(f"Ce poste est déjà terminé depuis le {affiliation.end_on:%d/%m/%Y}.")
     if on <= affiliation.start_on:
         raise BusinessRuleError(
             f"Ce poste commence le {affiliation.start_on:%d/%m/%Y} : il ne peut pas se terminer avant."
         )
-    affiliation.end_on = on
-    affiliation.save(update_fields=["end_on"])
-    _log(affiliation, "people.end_affiliation", user)
-    return affiliation
 
 
 @transaction.atomic

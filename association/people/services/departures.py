@@ -3,12 +3,14 @@
 from contextlib import suppress
 from datetime import date
 from html import unescape
+from uuid import uuid4
 
 from django.db import transaction
 from django.db.models import QuerySet
+from django.utils import timezone
 from django.utils.html import conditional_escape, strip_tags
 
-from association.involvements.events import DEPARTURES, Change, EventKind
+from association.involvements.events import Change, EventKind
 from association.involvements.registry import get_all_involvements
 from association.life_events.models import LifeEvent, Step
 from association.life_events.plans import get_held_rows, get_reading
@@ -21,22 +23,30 @@ from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail import kinds
 from cms.mail.models import Message, State
-from cms.mail.services import cancel
+from cms.mail.services import cancel, queue_email
 
 #: The code of the event's action that marks the person as departed. Its result has their last address.
 DEPARTURE_ACTION = "depart"
+RETURN_KEY_PREFIX = "people.return:"
 
 
 def record_departure(*, person: Person, reason: str, on: date, user: User | None = None) -> LifeEvent:
     """Enter a death or a retirement, with the usual outcomes. `reason` is a `Person.DepartureReason`."""
-    kind = EventKind.DEATH if reason == Person.DepartureReason.DIED else EventKind.RETIREMENT
-    return record_event(event=LifeEvent(kind=kind, person=person, on=on), user=user)
+    return record_event(event=LifeEvent(kind=get_departure_kind(reason), person=person, on=on), user=user)
+
+
+def get_departure_kind(reason: str) -> EventKind:
+    return EventKind.DEATH if reason == Person.DepartureReason.DIED else EventKind.RETIREMENT
 
 
 def get_departure_event(person: Person) -> LifeEvent | None:
-    """Return the event to cancel if the person's death or retirement was a mistake."""
-    events = LifeEvent.objects.filter(person=person, kind__in=DEPARTURES, state=LifeEvent.State.DONE)
-    return events.order_by("pk").last()
+    """Return the event to cancel if the person's death or retirement was a mistake.
+
+    A merged record also has that of the other record, which may have another date.
+    """
+    kind = get_departure_kind(person.departure_reason)
+    events = LifeEvent.objects.filter(person=person, kind=kind, state=LifeEvent.State.DONE)
+    return max(events, key=lambda event: (event.on == person.departed_on, event.pk), default=None)
 
 
 def get_email_before_departure(person: Person) -> str | None:
@@ -70,6 +80,9 @@ def mark_as_departed(*, person: Person, reason: str, on: date, user: User | None
     for message in get_queued_messages(person):
         with suppress(BusinessRuleError):  # It has been sent in the meantime.
             cancel(message=message, user=user)
+    # Correcting the date of a death undoes it first, which must not tell the family that it was a mistake.
+    returns = Message.objects.sent_to(person).filter(state=State.QUEUED, key__startswith=RETURN_KEY_PREFIX)
+    returns.update(state=State.CANCELLED, settled_at=timezone.now())
 
 
 def get_queued_messages(person: Person) -> QuerySet[Message]:
@@ -92,7 +105,14 @@ def confirm_return(*, person: Person, departed_on: date, address: str | None, us
         return
     notify_former_address(person, address)
     if email := person.preferred_email:
-        send_account_notice(person, email, "association/people/emails/departure_undone.html")
+        queue_email(
+            kind="people.account_notice",
+            to=email,
+            template="association/people/emails/departure_undone.html",
+            context={"person": person},
+            recipient=person,
+            key=f"{RETURN_KEY_PREFIX}{uuid4()}",
+        )
 
 
 def describe_votes(change: Change) -> list[str]:

@@ -12,8 +12,11 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 
-from association.people.models import Affiliation, Person, PersonEmail
+from association.life_events.models import LifeEvent
+from association.life_events.services import drop_settled_tasks
+from association.people.models import Affiliation, Person, PersonEmail, User
 from association.people.services.emails import notify_former_address, notify_new_addresses
+from association.people.services.post_ends import end_imported_posts
 
 BULK_BATCH_SIZE = 500
 IMPORT_SOURCE = "Fichier importé"
@@ -51,7 +54,8 @@ class PersonWriteResult:
     Attributes:
         before: The values to restore, or None if the plan created the person.
         made: The primary keys of the created "emails" and "posts" (affiliations), and under "completed" a
-            [primary key, old values] pair for each updated affiliation.
+            [primary key, old values] pair for each updated affiliation. "event" is the key of the
+            LifeEvent that ended it, if it has one.
     """
 
     person: Person
@@ -59,7 +63,9 @@ class PersonWriteResult:
     made: dict
 
 
-def write_people(plans: Sequence[PersonPlan], known: dict[str, Person]) -> list[PersonWriteResult]:
+def write_people(
+    plans: Sequence[PersonPlan], known: dict[str, Person], user: User | None = None
+) -> list[PersonWriteResult]:
     """Apply the plans and return one result per plan, in order.
 
     Call it inside a transaction, with the people locked.
@@ -75,8 +81,11 @@ def write_people(plans: Sequence[PersonPlan], known: dict[str, Person]) -> list[
     ]
     _set_many_to_many(plans, results)
     _add_emails(plans, results)
-    _update_affiliations(plans, results)
+    events = _update_affiliations(plans, results, user)
     _create_affiliations(plans, results)
+    # Another row may have given the person a new post with the same employer.
+    for event in events:
+        drop_settled_tasks(event)
     return results
 
 
@@ -212,21 +221,34 @@ def get_people_with_unverified_email(pks: Collection[int]) -> list[tuple[Person,
     return [(person, person.preferred_email) for person in people]
 
 
-def _update_affiliations(plans: Sequence[PersonPlan], results: list[PersonWriteResult]) -> None:
+def _update_affiliations(
+    plans: Sequence[PersonPlan], results: list[PersonWriteResult], user: User | None
+) -> list[LifeEvent]:
+    """Complete and end existing affiliations. Return the events of the ends on which something depends."""
     keys = [plan.post["key"] for plan in plans if plan.post and plan.post.get("key")]
     existing = Affiliation.objects.select_for_update(of=("self",)).in_bulk(keys)
     changed = []
+    ends = {}
+    made_by_post = {}
     for plan, result in zip(plans, results, strict=True):
         if not (plan.post and plan.post.get("changes")):
             continue
         affiliation = existing[plan.post["key"]]
         for name, (_, new) in plan.post["changes"].items():
-            setattr(affiliation, name, date.fromisoformat(new) if name in ("start_on", "end_on") else new)
+            if name == "end_on":
+                ends[affiliation] = date.fromisoformat(new)
+            else:
+                setattr(affiliation, name, date.fromisoformat(new) if name == "start_on" else new)
         result.made["completed"].append(
             [affiliation.pk, {n: old for n, (old, _) in plan.post["changes"].items()}]
         )
+        made_by_post[affiliation] = result.made
         changed.append(affiliation)
     Affiliation.objects.bulk_update(changed, UPDATABLE_AFFILIATION_FIELDS, batch_size=BULK_BATCH_SIZE)
+    events = end_imported_posts(ends=ends, user=user)
+    for affiliation, event in events.items():
+        made_by_post[affiliation]["event"] = event.pk
+    return list(events.values())
 
 
 def _create_affiliations(plans: Sequence[PersonPlan], results: list[PersonWriteResult]) -> None:

@@ -6,7 +6,9 @@ from datetime import datetime
 
 from django.utils.dateparse import parse_date
 
-from association.people.models import Affiliation, Person, PersonEmail
+from association.life_events.models import LifeEvent
+from association.life_events.undoing import cancel_event
+from association.people.models import Affiliation, Person, PersonEmail, User
 from association.people.services.emails import notify_former_address
 from association.people.services.people_import import (
     IMPORTED_PERSON_FIELDS,
@@ -22,7 +24,9 @@ class UndoneRow:
     is_deleted: bool
 
 
-def undo_people_import(written: Sequence[tuple[int, dict, dict | None]]) -> list[UndoneRow]:
+def undo_people_import(
+    written: Sequence[tuple[int, dict, dict | None]], user: User | None = None
+) -> list[UndoneRow]:
     """Restore the people that an import changed, and delete those it created.
 
     Args:
@@ -36,6 +40,9 @@ def undo_people_import(written: Sequence[tuple[int, dict, dict | None]]) -> list
     emails_to_notify = dict(get_people_with_unverified_email(completed)) | _get_used_emails(completed)
     for name, model in (("posts", Affiliation), ("emails", PersonEmail)):
         model.objects.filter(pk__in=[key for _, made, _ in written for key in made[name]]).delete()
+    events = LifeEvent.objects.filter(pk__in=[made["event"] for _, made, _ in written if "event" in made])
+    for event in events.exclude(state=LifeEvent.State.CANCELLED).order_by("-pk"):
+        cancel_event(event=event, user=user)
     _restore_affiliations(written)
     restored = {}
     for pk, _, before in reversed(written):

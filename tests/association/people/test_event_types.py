@@ -7,13 +7,13 @@ import pytest
 from association.involvements.events import EventKind
 from association.life_events.registry import get_event_type
 from association.life_events.services import apply_due_events
-from association.life_events.undoing import cancel_event
+from association.life_events.undoing import cancel_event, correct_event
 from association.people.models import Affiliation
 from association.people.moves import build_post_end
 from association.people.services.affiliations import begin_affiliation, transfer_affiliation
 from association.people.services.departures import get_email_before_departure, record_departure
 from cms.core.errors import BusinessRuleError
-from tests.association.life_events.helpers import enter_event
+from tests.association.life_events.helpers import build_event, enter_event
 from tests.association.people.services.helpers import ADDRESS_CHANGED, NOTICE, reload
 from tests.association.row_factories import create_representative, days_from_today
 from tests.clock import advance_clock
@@ -241,3 +241,14 @@ def test_absorbed_organisation_passes_its_posts_but_not_its_direction():
         (into.pk, f"Ancienne direction – {post.organisation}", None, True),
     ]
     assert (effects.actions, effects.emails) == (["people.end_affiliation", "people.begin_affiliation"], [])
+
+
+def test_corrected_date_of_a_death_does_not_say_that_it_was_a_mistake(post):
+    event = enter_event(EventKind.DEATH, post.person)
+    corrected = build_event(EventKind.DEATH, post.person, on=days_from_today(-2))
+
+    with record_effects() as effects:
+        correct_event(event=event, corrected=corrected, user=None)
+
+    assert {message.state for message in effects.messages} == {"cancelled"}
+    assert (reload(post.person).departed_on, reload(post).end_on) == (corrected.on, corrected.on)

@@ -1,7 +1,5 @@
 """Tests of the back-office views of people."""
 
-from datetime import date
-
 import pytest
 from django.urls import reverse
 from django.utils import timezone
@@ -98,7 +96,7 @@ def test_a_mistyped_rpps_number_is_refused(backoffice_client):
     assert not Person.objects.exists()
 
 
-def test_affiliation_is_created_changed_and_ended(backoffice_client):
+def test_affiliation_is_created(backoffice_client):
     person = factories.create_person()
     hospital = factories.OrganisationFactory()
     begin = {"organisation": hospital.pk, "function": "Interne", "start_on": "01/11/2023", "service": "",
@@ -106,16 +104,8 @@ def test_affiliation_is_created_changed_and_ended(backoffice_client):
     assert backoffice_client.post(f"/admin/person/affilier/{person.pk}/", begin).status_code == 302
     first = person.affiliations.get()
     assert first.main
-    change = {"affiliation": first.pk, "function": "Chef de clinique", "service": "", "on": "01/11/2025"}
-    backoffice_client.post(f"/admin/person/changer-de-fonction/{person.pk}/", change)
-    second = person.affiliations.get(end_on=None)
-    assert (second.function, second.main, second.start_on) == ("Chef de clinique", True, date(2025, 11, 1))
-    end = {"affiliation": second.pk, "on": "01/11/2026"}
-    backoffice_client.post(f"/admin/person/terminer-affiliation/{person.pk}/", end)
-    assert person.affiliations.get(pk=second.pk).last_day == date(2026, 11, 1)
     detail_page = backoffice_client.get(f"/admin/person/inspect/{person.pk}/").text
     assert "Interne" in detail_page
-    assert "Chef de clinique" in detail_page
 
 
 def test_a_consent_given_on_paper_is_recorded(backoffice_client):

@@ -62,15 +62,14 @@ def test_buttons_beyond_the_fifth_go_to_the_fields(admin_client, person, monkeyp
     labels = [action["label"] for action in get_actions_in_sight(page)]
     assert len(labels) == 5
     assert "Tout ce que nous savons" in labels
-    departure = reverse("person:deces-ou-depart", args=[person.pk])
-    assert {departure, *(button.url for button in added)} <= get_linked_paths(page)
+    assert {button.url for button in added} <= get_linked_paths(page)
 
 
 def test_action_of_a_line_opens_with_its_row_chosen(admin_client, person):
     post = person.affiliations.get(main=False)
     email = PersonEmail.objects.create(person=person, address="autre@chu.invalid")
     for slug, query, chosen in [
-        ("terminer-affiliation", "poste", post.pk),
+        ("affiliation-principale", "poste", post.pk),
         ("retirer-adresse", "adresse", email.pk),
         ("consentement", "finalite", "image"),
     ]:
