@@ -60,6 +60,14 @@ class LifeEvent(models.Model):
         return self.person if self.kind in PERSON_EVENTS else self.organisation
 
     @property
+    def is_decided_per_part(self) -> bool:
+        """Whether each of its changes has its own outcome for a row, as a move with a new address has.
+
+        A row that several records of an organisation's event share has one outcome: that of the first.
+        """
+        return self.kind in PERSON_EVENTS
+
+    @property
     def is_unconfirmed(self) -> bool:
         """Whether it came by a door that does not show its consequences, which are then left to staff."""
         return bool(self.details.get(UNCONFIRMED))
@@ -113,9 +121,12 @@ class Step(models.Model):
     @property
     def key(self) -> str:
         """The key of the item of the plan that this step answers."""
-        return make_key(self.part, self.involvement, self.row_id, self.outcome)
+        is_per_part = bool(self.part) and self.event.is_decided_per_part
+        return make_key(self.part, self.involvement, self.row_id, self.outcome, is_per_part=is_per_part)
 
 
-def make_key(part: int, involvement: str, row_id: int, outcome: str) -> str:
+def make_key(part: int, involvement: str, row_id: int, outcome: str, *, is_per_part: bool) -> str:
     """Return the name of a held row, or of an action, within one event."""
-    return f"{involvement}-{row_id}" if involvement else f"action-{part}-{outcome}"
+    if not involvement:
+        return f"action-{part}-{outcome}"
+    return f"{involvement}-{row_id}-{part}" if part and is_per_part else f"{involvement}-{row_id}"

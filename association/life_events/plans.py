@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from django.contrib.auth.models import AnonymousUser
@@ -28,6 +28,8 @@ class Item:
     involvement: Involvement | None
     row: Any
     outcomes: Sequence[Outcome]
+    #: See `LifeEvent.is_decided_per_part`.
+    is_per_part: bool = False
 
     @property
     def involvement_code(self) -> str:
@@ -35,7 +37,8 @@ class Item:
 
     @property
     def key(self) -> str:
-        return make_key(self.part, self.involvement_code, self.row.pk, self.outcomes[0].code)
+        code = self.outcomes[0].code
+        return make_key(self.part, self.involvement_code, self.row.pk, code, is_per_part=self.is_per_part)
 
     @property
     def usual(self) -> Outcome:
@@ -74,7 +77,8 @@ def plan_event(event: LifeEvent, user: User | None) -> list[Item]:
     """
     items: dict[str, Item] = {}
     for part, change in enumerate(get_event_type(event.kind).get_changes(event)):
-        for item in (*_iter_actions(part, change), *_iter_held_items(part, change, user)):
+        for found in (*_iter_actions(part, change), *_iter_held_items(part, change, user)):
+            item = replace(found, is_per_part=event.is_decided_per_part)
             items.setdefault(item.key, item)
     return list(items.values())
 
