@@ -4,8 +4,8 @@ from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
 
-def restore_column(app_label, migration, table, column):
-    """Add a dropped text column until the test rolls back, and return the models that a migration sees."""
+def restore_column(app_label, migration, table, column, definition="varchar(100) NOT NULL DEFAULT ''"):
+    """Add a dropped column until the test rolls back, and return the models that a migration sees."""
     with connection.cursor() as cursor:
-        cursor.execute(f"ALTER TABLE {table} ADD COLUMN {column} varchar(100) NOT NULL DEFAULT ''")
+        cursor.execute(f"ALTER TABLE {table} ADD COLUMN {column} {definition}")
     return MigrationLoader(connection).project_state((app_label, migration)).apps

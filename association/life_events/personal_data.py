@@ -76,7 +76,10 @@ def _get_person_ids(entry: Entry) -> set[int]:
 
 def erase_from_steps(rows: QuerySet[Step], subject: Subject) -> None:
     """Forget what these steps changed, so that they can no longer be taken back. One that waits still can."""
-    rows.update(journal=None, result=None)
+    rows = Step.objects.filter(pk__in=list(rows.values_list("pk", flat=True)))
+    # The journals of a departure's own actions hold no name, and are the only way back from it.
+    rows.exclude(involvement="", event__kind__in=DEPARTURES).update(journal=None)
+    rows.update(result=None)
     if subject.person_id:
         rows.filter(successor=subject.person_id).update(successor=None)
     Mentions(subject).redact_rows(rows, "refusal")

@@ -452,7 +452,6 @@ registry.register(
             "to_confirm": merge_to_confirm,
             "departed_on": lambda survivor, absorbed: survivor.departed_on,
             "departure_reason": lambda survivor, absorbed: survivor.departure_reason,
-            "departure_undo_data": lambda survivor, absorbed: survivor.departure_undo_data,
         },
         prepare=Person.prepare_for_save,
         obstacles=get_merge_obstacles,

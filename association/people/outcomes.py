@@ -225,9 +225,10 @@ class Depart(Outcome[Person]):
         # After a merge of two departed records, undoing the first event has already brought the person back.
         if departed_on is None:
             return
+        address = (undoing.result or {}).get("address")
         for person in undoing.restore_rows():
             departures.confirm_return(
-                person=person, departed_on=departed_on, address=undoing.result["address"], user=undoing.user
+                person=person, departed_on=departed_on, address=address, user=undoing.user
             )
 
 

@@ -71,7 +71,6 @@ def anonymise_person(person: Person) -> None:
     person.rpps = None
     person.user = None
     person.profile_confirmed_on = None
-    person.departure_undo_data = None
     person.custom_values = {}
     person.palliative_care = False
     person.source = Person.ERASED
@@ -108,7 +107,6 @@ declare_table(
     person=("pk",),
     export_columns={Person._meta.get_field(name).verbose_name: name for name in EXPORTED_PERSON_FIELDS}
     | {"Champs personnalisés": Person.format_custom_values},
-    hidden=("departure_undo_data",),
     erase=erase_people,
     erase_last=True,
 )

@@ -122,8 +122,6 @@ class Person(CustomValuesModel, QuickClusterableModel):
     departure_reason = models.CharField(
         "parce que", max_length=4, choices=DepartureReason, blank=True, editable=False
     )
-    #: The rows ended by the death or departure, so that they can be restored if it was a mistake.
-    departure_undo_data = models.JSONField(null=True, editable=False)
     source = models.CharField("source", max_length=200, blank=True)
     notes = models.TextField(
         "notes internes",

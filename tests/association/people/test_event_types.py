@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from association.involvements.events import EventKind
+from association.life_events.personal_data import erase_from_steps
 from association.life_events.registry import get_event_type
 from association.life_events.services import apply_due_events
 from association.life_events.undoing import cancel_event, correct_event
@@ -13,6 +14,7 @@ from association.people.moves import build_post_end
 from association.people.services.affiliations import begin_affiliation, transfer_affiliation
 from association.people.services.departures import get_email_before_departure, record_departure
 from cms.core.errors import BusinessRuleError
+from cms.privacy.subjects import Subject
 from tests.association.life_events.helpers import build_event, enter_event
 from tests.association.people.services.helpers import ADDRESS_CHANGED, NOTICE, reload
 from tests.association.row_factories import create_representative, days_from_today
@@ -252,3 +254,11 @@ def test_corrected_date_of_a_death_does_not_say_that_it_was_a_mistake(post):
 
     assert {message.state for message in effects.messages} == {"cancelled"}
     assert (reload(post.person).departed_on, reload(post).end_on) == (corrected.on, corrected.on)
+
+
+def test_departure_is_undone_after_the_erasure_of_somebody_with_the_same_mailbox():
+    person = create_person(email=EMAIL)
+    event = enter_event(EventKind.RETIREMENT, person)
+    erase_from_steps(event.steps.all(), Subject(emails=(EMAIL,)))
+    undo(event)
+    assert not reload(person).has_departed()

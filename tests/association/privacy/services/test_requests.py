@@ -4,6 +4,7 @@ import pytest
 from dateutil.relativedelta import relativedelta
 
 from association.people.models import Person, User
+from association.people.services.departures import record_departure
 from association.privacy.backoffice.panels import remaining_mentions_panel
 from association.privacy.models import ErasureRequest
 from association.privacy.services import requests
@@ -152,9 +153,8 @@ def test_name_left_after_an_erasure_is_a_task_until_it_is_settled_or_dismissed(a
 @pytest.mark.parametrize("address", [EMAIL, None])
 def test_person_recorded_as_dead_is_told_at_their_last_address(administrator, today, search_only, address):
     search_only()
-    person = create_person(
-        departed_on=today, departure_reason="died", departure_undo_data={"address": address}
-    )
+    person = create_person(email=address)
+    record_departure(person=person, reason="died", on=today)
 
     with record_effects() as effects:
         requests.grant_request(request=store_request(person), by=administrator)
