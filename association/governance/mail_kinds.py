@@ -8,6 +8,7 @@ MAIL_KIND_LABELS = {
     "meeting_changed": "Changement d’une séance d’instance",
     "new_link": "Nouveau lien pour une séance d’instance",
     "cancelled": "Séance d’instance annulée",
+    "copy_notice": "Changement d’une séance, pour qui avait sa convocation en copie",
     "deputy_expected": "Suppléant attendu à une séance",
     "delegate": "Délégué attendu ou libéré pour une séance",
     "proxy_received": "Pouvoir reçu pour une séance",

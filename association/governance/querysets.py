@@ -6,7 +6,20 @@ from datetime import date, datetime
 from typing import TYPE_CHECKING, Self, TypedDict
 
 from django.db import models
-from django.db.models import Case, Count, Exists, F, OuterRef, Prefetch, Q, QuerySet, Subquery, Value, When
+from django.db.models import (
+    Case,
+    Count,
+    Exists,
+    F,
+    FilteredRelation,
+    OuterRef,
+    Prefetch,
+    Q,
+    QuerySet,
+    Subquery,
+    Value,
+    When,
+)
 from django.db.models.functions import Coalesce, Greatest
 
 from association.governance.bodies.rules.seats import REVIVABLE_WITHIN
@@ -52,7 +65,7 @@ class SeatQuerySet(DatedQuerySet):
     def with_people(self, on: date | None = None) -> Self:
         """Prefetch into `active_mandates` the mandates active on that day, holder first, with people."""
         mandates = self.model._meta.get_field("mandates").related_model
-        rows = mandates.objects.active(on).select_related("person", "organisation")
+        rows = mandates.objects.active(on).select_related("person").with_represented(on)
         return self.prefetch_related(
             Prefetch("mandates", rows.order_by("-kind", "start_on"), to_attr="active_mandates")
         )
@@ -60,13 +73,79 @@ class SeatQuerySet(DatedQuerySet):
     def with_history(self, on: date | None = None) -> Self:
         """Prefetch into `history` all the mandates, latest first, with their validity on that day."""
         mandates = self.model._meta.get_field("mandates").related_model
-        rows = mandates.objects.select_related("person", "organisation")
+        rows = mandates.objects.select_related("person").with_represented(on)
         rows = rows.with_organisation_link(on).with_membership(on).with_board_departure(on)
         rows = rows.order_by("-start_on", "-pk")
         return self.prefetch_related(Prefetch("mandates", rows, to_attr="history"))
 
 
 class MandateQuerySet(DatedQuerySet):
+    def on_board(self) -> Self:
+        return self.filter(seat__body__kind="board", seat__body__in_use=True)
+
+    def following_board(self) -> Self:
+        """Keep the mandates on the executive board that end when their holder leaves the board.
+
+        Those that the assembly gave do not, nor any where the statutes ask for no board seat.
+        """
+        person = self.model._meta.get_field("person").related_model
+        by_assembly = person._meta.get_field("candidacies").related_model.objects.filter(
+            person=OuterRef("person"),
+            elected=True,
+            resolution__state="proclaimed",
+            resolution__seats=OuterRef("seat"),
+            resolution__item__meeting__body__kind="assembly",
+            resolution__item__meeting__starts_at__date=OuterRef("start_on"),
+        )
+        return self.filter(
+            ~Exists(by_assembly), seat__body__kind="executive", seat__body__requires_board_seat=True
+        )
+
+    def first_parts(self) -> Self:
+        """Exclude the rows that only continue a term for another organisation."""
+        former = self.model.objects.filter(
+            seat=OuterRef("seat"), person=OuterRef("person"), end_on=OuterRef("start_on"), end_reason="moved"
+        )
+        return self.filter(~Exists(former))
+
+    def with_represented_id(self, on: date | None = None) -> Self:
+        """Annotate `represented_id`: the organisation that the person sits for on a day.
+
+        For a member of the executive board it is that of their board seat, if they have had one in office.
+        A mandate that does not cover the day is read on its nearest day.
+        """
+        from_board = Subquery(self._get_board_mandates(on).values("organisation")[:1])
+        is_officer = Q(seat__body__kind="executive")
+        own = F("organisation")
+        represented = Case(
+            When(is_officer, then=Coalesce(from_board, own)),
+            default=own,
+            output_field=models.BigIntegerField(),
+        )
+        return self.annotate(represented_id=represented)
+
+    def with_represented(self, on: date | None = None) -> Self:
+        """Load what `Mandate.represented` reads for a day, in the same query."""
+        rows = self.with_represented_id(on).alias(
+            board_mandate_id=Subquery(self._get_board_mandates(on).values("pk")[:1])
+        )
+        relation = FilteredRelation(
+            "person__mandates", condition=Q(person__mandates__pk=F("board_mandate_id"))
+        )
+        return rows.annotate(board_mandate=relation).select_related(
+            "organisation", "board_mandate__organisation"
+        )
+
+    def _get_board_mandates(self, on: date | None) -> QuerySet:
+        """Return the subquery of the person's board mandates during an office, up to a day, latest first."""
+        return self.model.objects.filter(
+            Q(start_on__lte=on or today()) | Q(start_on__lte=OuterRef("start_on")),
+            Q(end_on=None) | Q(end_on__gt=OuterRef("start_on")),
+            start_on__lt=Coalesce(OuterRef("end_on"), Value(date.max)),
+            person=OuterRef("person"),
+            seat__body__kind="board",
+        ).order_by("-start_on", "-kind", "pk")
+
     def due(self, on: date) -> Self:
         """Keep the mandates that last until an election whose year has come."""
         return self.filter(end_on=None, start_on__lte=on, renewal_year__lte=on.year)
@@ -93,9 +172,8 @@ class MandateQuerySet(DatedQuerySet):
         """Annotate `has_left_board`: whether a member of the executive board has since left the board."""
         on_board = self.model.objects.filter(person=OuterRef("person"), seat__body__kind="board")
         ended = on_board.filter(end_on__gt=OuterRef("start_on"))
-        return self.annotate(
-            has_left_board=Q(Exists(ended), ~Exists(on_board.active(on)), seat__body__kind="executive")
-        )
+        follows = self.model.objects.following_board().filter(pk=OuterRef("pk"))
+        return self.annotate(has_left_board=Q(Exists(ended), ~Exists(on_board.active(on)), Exists(follows)))
 
     def with_organisation_link(self, on: date | None = None) -> Self:
         """Annotate `is_affiliated`: whether the person is linked that day to the organisation they sit for.
@@ -104,16 +182,18 @@ class MandateQuerySet(DatedQuerySet):
         without an organisation.
         """
         on = on or today()
-        at_organisation = Q(organisation=OuterRef("organisation")) | Q(
-            organisation__parent=OuterRef("organisation")
+        at_organisation = Q(organisation=OuterRef("represented_id")) | Q(
+            organisation__parent=OuterRef("represented_id")
         )
         works = Affiliation.objects.filter(active_on_q(on), at_organisation, person=OuterRef("person"))
         organisation = self.model._meta.get_field("organisation").related_model
         representatives = organisation._meta.get_field("representatives").related_model.objects
         represents = representatives.active(on).filter(
-            organisation=OuterRef("organisation"), person=OuterRef("person")
+            organisation=OuterRef("represented_id"), person=OuterRef("person")
         )
-        return self.annotate(is_affiliated=Q(organisation=None) | Exists(works) | Exists(represents))
+        return self.with_represented_id(on).annotate(
+            is_affiliated=Q(represented_id=None) | Exists(works) | Exists(represents)
+        )
 
     def with_membership(self, on: date | None = None) -> Self:
         """Annotate `is_still_member`: whether the organisation is a member of the seat's college on that day.
@@ -122,10 +202,10 @@ class MandateQuerySet(DatedQuerySet):
         """
         organisation = self.model._meta.get_field("organisation").related_model
         memberships = organisation._meta.get_field("memberships").related_model.objects
-        members = memberships.active(on).with_college(on).filter(organisation=OuterRef("organisation"))
-        return self.annotate(
+        members = memberships.active(on).with_college(on).filter(organisation=OuterRef("represented_id"))
+        return self.with_represented_id(on).annotate(
             is_still_member=Q(seat__college=None)
-            | Q(organisation=None)
+            | Q(represented_id=None)
             | Q(Exists(members.filter(college_id=OuterRef("seat__college"))))
         )
 

@@ -9,6 +9,7 @@ from typing import Any
 from django.db.models import F, QuerySet
 
 from association.governance.models import Body, Mandate, Participant, Seat
+from association.governance.querysets import MandateQuerySet
 from association.involvements.year import ERASED_COVERAGE, Cell, Chapter, Year, YearFacts
 from cms.core.french import agree, format_count
 
@@ -16,10 +17,12 @@ OFFICE_RANKS = {office: rank for rank, office in enumerate(Seat.Office.values)}
 ROW_HEADING = "Instance"
 
 
-def get_seat_facts(year: Year, mandates: QuerySet[Mandate]) -> dict[int, YearFacts]:
-    held = mandates.filter(year.overlap_filter, organisation__in=year.owners)
+def get_seat_facts(year: Year, mandates: MandateQuerySet) -> dict[int, YearFacts]:
+    held = mandates.with_represented_id(year.last_day).filter(
+        year.overlap_filter, represented_id__in=year.owners
+    )
     held = held.select_related("seat__body", "person").order_by("person__search_text", "start_on", "pk")
-    return {member: _tell_seats(rows, year) for member, rows in year.group(held, "organisation_id").items()}
+    return {member: _tell_seats(rows, year) for member, rows in year.group(held, "represented_id").items()}
 
 
 def _tell_seats(mandates: list[Mandate], year: Year) -> YearFacts:

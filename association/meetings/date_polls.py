@@ -187,6 +187,11 @@ def record_answer(*, invitee: DatePollInvitee, answers: dict[str, str]) -> None:
     DatePollInvitee.objects.filter(pk=invitee.pk).update(answers=invitee.answers | given)
 
 
+def remove_invitee(*, invitee: DatePollInvitee) -> None:
+    """Take a person off a poll with their answers, which ends their link. Nobody is e-mailed."""
+    DatePollInvitee.objects.filter(pk=invitee.pk).delete()
+
+
 @transaction.atomic
 def cancel_poll(*, owner: DatePollOwner, user: User | None = None) -> str:
     """Close the poll without a date, tell everybody who was asked, and return a phrase as `open_poll()`."""

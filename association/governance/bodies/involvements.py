@@ -2,13 +2,16 @@
 
 from collections.abc import Sequence
 from datetime import timedelta
+from typing import Any
 
 from django.db.models import Case, DateField, F, Q, QuerySet, When
 from django.db.models.functions import Cast
 from django.utils.html import format_html
 
 from association.governance import year_facts
+from association.governance.bodies.outcomes import SEAT_OUTCOMES
 from association.governance.models import Mandate, Seat
+from association.involvements.events import ALL_EVENTS
 from association.involvements.registry import (
     Involvement,
     Line,
@@ -41,18 +44,25 @@ class Mandates(Involvement[Mandate]):
     permissions = ("governance.view_mandate",)
     topic = Topic.ROLES
     person = ("person",)
-    organisation = ("organisation",)
+    organisation = ("represented_id",)
     start = "start_on"
     end = "day_after_last"
     line = Line.SEATS
     position = 30
-    related = ("seat__body", "seat__college", "person", "organisation")
+    related = ("seat__body", "seat__college", "person")
+    covers = ("governance.Mandate.organisation",)
+    outcomes = SEAT_OUTCOMES
+    unaffected_by = ALL_EVENTS - SEAT_OUTCOMES.keys()
 
     def get_rows(self) -> QuerySet[Mandate]:
         # A mandate that an election ends lasts until the proclamation: see `Mandate.last_day`.
         next_day = Cast(F("end_on") + timedelta(days=1), DateField())
         by_election = When(end_reason=Mandate.EndReason.ELECTION, then=next_day)
-        return Mandate.objects.annotate(day_after_last=Case(by_election, default="end_on"))
+        rows = Mandate.objects.with_represented_id()
+        return rows.annotate(day_after_last=Case(by_election, default="end_on"))
+
+    def prepare(self, rows: Any, reading: Reading) -> QuerySet[Mandate]:
+        return super().prepare(rows.with_represented(), reading)
 
     def get_current_filter(self) -> Q:
         return ends_after_q(today())
@@ -72,6 +82,10 @@ class Mandates(Involvement[Mandate]):
         )
 
     def describe_end(self, row: Mandate, reading: Reading) -> Sentence:
+        if row.end_reason == Mandate.EndReason.MOVED:
+            return Sentence(
+                format_html("{} : {}", row.get_end_reason_display(), _describe_mandate(row, reading))
+            )
         text = format_html("Fin du mandat : {}", _describe_mandate(row, reading))
         return Sentence(text, details=[row.get_end_reason_display()] if row.has_specific_end_reason else [])
 
@@ -87,7 +101,7 @@ class Mandates(Involvement[Mandate]):
         return items
 
     def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
-        return year_facts.get_seat_facts(year, self.get_rows())
+        return year_facts.get_seat_facts(year, Mandate.objects.all())
 
 
 def _describe_mandate(row: Mandate, reading: Reading) -> str:
@@ -97,7 +111,7 @@ def _describe_mandate(row: Mandate, reading: Reading) -> str:
         text = format_html("{}, {}", seat, kind)
     else:
         text = format_html("{} : {}, {}", seat, link_to_record(row.person), kind)
-    return add_parties(text, reading, row.organisation)
+    return add_parties(text, reading, row.represented)
 
 
 def _is_office(row: Mandate) -> bool:

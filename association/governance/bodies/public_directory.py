@@ -64,7 +64,7 @@ def build_public_bodies(bodies: Iterable[Body]) -> list[PublicBody]:
     """Return a PublicBody for each body, in the same order, in two queries."""
     bodies = list(bodies)
     profile = get_published_profiles().filter(person=OuterRef("person")).values("slug")
-    mandates = Mandate.objects.active().select_related("person", "organisation", "seat__body")
+    mandates = Mandate.objects.active().select_related("person", "seat__body").with_represented()
     mandates = mandates.with_membership().annotate(
         profile=Subquery(profile[:1]), is_officer=Exists(get_officer_mandates().filter(pk=OuterRef("pk")))
     )
@@ -101,9 +101,11 @@ def get_assembly_colleges() -> list[College]:
 
 
 def _build_seat_holder(mandate: Mandate) -> SeatHolder:
+    organisation = mandate.represented
+    is_member = mandate.seat.college_id and mandate.is_still_member
     return SeatHolder(
         name=str(mandate.person),
-        organisation=str(mandate.organisation or ""),
+        organisation=str(organisation or ""),
         profile=mandate.profile or "",
-        member=mandate.organisation.slug if mandate.seat.college_id and mandate.is_still_member else "",
+        member=organisation.slug if organisation and is_member else "",
     )

@@ -120,9 +120,9 @@ def get_seats_needing_attention(on: date | None = None) -> list[SeatState]:
 def _explain_invalid_mandate(row: Mandate) -> str:
     """Return why a mandate is no longer valid, or "" if it is."""
     if not row.is_still_member:
-        return f"{row.organisation} n’est plus membre de ce collège"
+        return f"{row.represented} n’est plus membre de ce collège"
     if not row.is_affiliated:
-        return f"{row.person} n’a plus de lien avec {row.organisation}"
+        return f"{row.person} n’a plus de lien avec {row.represented}"
     if row.has_left_board:
         return f"{row.person} ne siège plus au conseil d’administration"
     return ""

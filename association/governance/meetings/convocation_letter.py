@@ -237,7 +237,7 @@ def _get_posts_data(election: Resolution, outgoing: list[Mandate], terms: SeatTe
 
 def _describe_outgoing(mandate: Mandate) -> str:
     text = f"{mandate.person.get_title_display()} {mandate.person}".strip()
-    return f"{text} ({mandate.organisation})" if mandate.organisation else text
+    return f"{text} ({mandate.represented})" if mandate.represented else text
 
 
 def _describe_candidate(candidate: Candidate) -> str:

@@ -10,7 +10,19 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from association.governance import year_facts
-from association.governance.models import Approval, Body, Mandate, Meeting, Participant, Presence
+from association.governance.meetings.convocation_document import format_participant
+from association.governance.meetings.outcomes import (
+    CHANGE_MEETINGS,
+    FollowRoll,
+    KeepSignature,
+    LapseProxy,
+    LeavePoll,
+    MoveGuest,
+    RemoveGuest,
+    WithdrawRequest,
+)
+from association.governance.models import Approval, Body, Mandate, Meeting, Participant, Presence, Proxy
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
 from association.involvements.registry import (
     Involvement,
     Line,
@@ -65,6 +77,7 @@ class Sittings(Involvement[Participant]):
     covers = ("governance.Presence.person",)
     last_date_label = "Dernière présence en séance"
     absence_label = "Aucune présence en séance"
+    unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[Participant]:
         # Somebody who was taken off the roll before the meeting did not miss it.
@@ -167,6 +180,78 @@ def _describe_attendees(row: Participant, reading: Reading) -> list[str]:
 
 
 @register
+class Convocations(Involvement[Participant]):
+    """The members and the guests of the coming meetings. Only an event reads them: they tell no fact yet."""
+
+    code = "convocation"
+    label = "Séances à venir"
+    model = Participant
+    permissions = (VIEW_MEETINGS,)
+    topic = Topic.MEETINGS
+    person = ("person",)
+    organisation = ("organisation",)
+    position = 31
+    related = ("meeting__body", "meeting__rule_set", "person", "organisation")
+    outcomes = {
+        **dict.fromkeys(MOVES, (FollowRoll(), MoveGuest(), RemoveGuest(CHANGE_MEETINGS))),
+        **dict.fromkeys(DEPARTURES, (FollowRoll(), RemoveGuest())),
+        EventKind.COLLEGE: (FollowRoll(),),
+        EventKind.LEAVING: (FollowRoll(),),
+        EventKind.ABSORPTION: (FollowRoll(), MoveGuest()),
+    }
+    unaffected_by = ALL_EVENTS - outcomes.keys()
+
+    def get_rows(self) -> QuerySet[Participant]:
+        states = (Meeting.State.DRAFT, Meeting.State.CONVENED)
+        return Participant.objects.on_roll().filter(meeting__state__in=states, meeting__is_consultation=False)
+
+    def get_held_filter(self, change: Change) -> Q:
+        return Q(meeting__starts_at__date__gte=change.on)
+
+    def describe(self, row: Participant, reading: Reading) -> Sentence:
+        kind = "Invitation" if row.is_guest else "Convocation"
+        text = format_html("{} : {} du {}", kind, describe_meeting(row.meeting), french_date(row.meeting.day))
+        return Sentence(add_parties(text, reading, row.person, row.organisation))
+
+
+@register
+class Proxies(Involvement[Proxy]):
+    """The proxies given or held for a coming meeting. Only an event reads them."""
+
+    code = "proxy"
+    label = "Pouvoirs"
+    model = Proxy
+    permissions = (VIEW_MEETINGS,)
+    topic = Topic.MEETINGS
+    person = ("giver__person", "holder__person")
+    organisation = ("giver__organisation", "holder__organisation")
+    position = 32
+    related = (
+        "giver__meeting__body",
+        "giver__person",
+        "giver__organisation",
+        "holder__person",
+        "holder__organisation",
+    )
+    outcomes = dict.fromkeys((*DEPARTURES, EventKind.LEAVING, EventKind.ABSORPTION), (LapseProxy(),))
+    unaffected_by = ALL_EVENTS - outcomes.keys()
+
+    def get_rows(self) -> QuerySet[Proxy]:
+        return Proxy.objects.filter(ended_at=None, giver__meeting__state=Meeting.State.CONVENED)
+
+    def get_held_filter(self, change: Change) -> Q:
+        return Q(giver__meeting__starts_at__date__gte=change.on, giver__meeting__ends_at__gt=timezone.now())
+
+    def describe(self, row: Proxy, reading: Reading) -> Sentence:
+        meeting = row.giver.meeting
+        holder = format_participant(row.holder) if row.holder else "en blanc"
+        return Sentence(
+            format_html("Pouvoir : {} du {}", describe_meeting(meeting), french_date(meeting.day)),
+            details=[f"{format_participant(row.giver)} → {holder}"],
+        )
+
+
+@register
 class Approvals(Involvement[Approval]):
     code = "approval"
     label = "Validations et signatures"
@@ -178,6 +263,11 @@ class Approvals(Involvement[Approval]):
     line = Line.OPEN
     position = 60
     related = ("meeting__body",)
+    outcomes = {
+        EventKind.RETIREMENT: (WithdrawRequest(), KeepSignature()),
+        EventKind.DEATH: (WithdrawRequest(),),
+    }
+    unaffected_by = PERSON_EVENTS - DEPARTURES
 
     def get_rows(self) -> QuerySet[Approval]:
         """Return the approvals that were given, and those that the meeting still awaits."""
@@ -216,6 +306,8 @@ class DatePolls(Involvement[DatePollInvitee]):
     person = ("person",)
     line = Line.OPEN
     position = 70
+    outcomes = dict.fromkeys(DEPARTURES, (LeavePoll(),))
+    unaffected_by = PERSON_EVENTS - DEPARTURES
 
     def filter_readable(self, rows: QuerySet[DatePollInvitee], user: User) -> QuerySet[DatePollInvitee]:
         """Keep the polls of the bodies. That of a working group is read only by its leads, in Mon espace."""

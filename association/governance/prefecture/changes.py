@@ -1,12 +1,13 @@
 """The changes still to declare, their deadline, and the decisions that prove them."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from operator import attrgetter
 
 from dateutil.relativedelta import relativedelta
 from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.utils import timezone
 
 from association.governance.bodies.signatories import SIGNING_BODY_KINDS
 from association.governance.models import Body, DecisionRule, Mandate, PrefectureDeclaration, Resolution, Seat
@@ -45,6 +46,15 @@ class Change:
         return self.day + DECLARATION_PERIOD
 
 
+@dataclass(frozen=True)
+class Statement:
+    """A line of the file, with the changes that it tells."""
+
+    heading: str
+    details: str
+    changes: Sequence[Change]
+
+
 def get_officer_mandates() -> QuerySet[Mandate]:
     """Return the mandates of those who run the association: the holders on its board and executive board."""
     return Mandate.objects.filter(
@@ -53,21 +63,27 @@ def get_officer_mandates() -> QuerySet[Mandate]:
 
 
 def get_pending_changes() -> list[Change]:
-    """Return the changes that have taken effect and that no declaration covers, oldest first.
+    """Return the changes that have taken effect, that no declaration covers and that its file would state.
 
-    A network that is not an association (GCS, GIP) has nothing to declare to the préfecture.
+    They are oldest first. A network that is not an association (GCS, GIP) has nothing to declare.
     """
     declarations = dict(PrefectureDeclaration.objects.values_list("declared_on", "change_keys"))
     since = min(today() - LOOKBACK_PERIOD, max(declarations, default=date.max))
     declared = {key for keys in declarations.values() for key in keys}
     changes = sorted(
         change
-        for change in {*_get_officer_changes(since), *_get_statutes_changes(since)}
+        for change in {*_get_officer_changes(since, declared), *_get_statutes_changes(since)}
         if since <= change.day <= today() and change.key not in declared
     )
-    if changes and not is_association():
+    if not changes or not is_association():
         return []
-    return changes
+    return sorted({change for statement in _get_statements(changes) for change in statement.changes})
+
+
+def get_declaration_of(keys: Collection[str]) -> PrefectureDeclaration | None:
+    """Return the latest declaration that covers one of these changes, if any."""
+    declarations = PrefectureDeclaration.objects.all()
+    return next((row for row in declarations if not set(row.change_keys).isdisjoint(keys)), None)
 
 
 def is_association() -> bool:
@@ -75,14 +91,35 @@ def is_association() -> bool:
     return not NetworkSettings.objects.exclude(legal_form__iregex="association|1901|^$").exists()
 
 
-def _get_officer_changes(since: date) -> Iterator[Change]:
-    recent = Q(start_on__gte=since) | Q(end_on__gte=since) | Q(seat__office_changed_on__gte=since)
-    for mandate in get_officer_mandates().filter(recent):
-        yield Change(mandate.start_on, f"start:{mandate.pk}", mandate)
-        if mandate.end_on:
-            yield Change(mandate.end_on, f"end:{mandate.pk}", mandate)
-        if (day := mandate.seat.office_changed_on) and mandate.is_active(day) and day != mandate.start_on:
-            yield Change(day, f"office:{mandate.pk}:{day}", mandate)
+def _get_officer_changes(since: date, declared: Collection[str]) -> Iterator[Change]:
+    for first, last in _get_terms(since):
+        yield Change(first.start_on, f"start:{first.pk}", last)
+        end_key = f"end:{last.pk}"
+        # « Corriger » has taken back an end that was declared.
+        resumption_key = f"resumed:{last.pk}"
+        if resumption_key in declared:
+            end_key = f"{end_key}:{last.end_on}"
+        elif end_key in declared and last.is_active():
+            yield Change(timezone.localdate(last.updated_at), resumption_key, last)
+        if last.end_on:
+            yield Change(last.end_on, end_key, last)
+        day = last.seat.office_changed_on
+        if day and first.start_on < day < (last.end_on or date.max):
+            yield Change(day, f"office:{first.pk}:{day}", last)
+
+
+def _get_terms(since: date) -> list[tuple[Mandate, Mandate]]:
+    """Return the first and the last row of each recent term. They differ if it changed organisation."""
+    rows = get_officer_mandates().filter(
+        Q(end_on=None) | Q(end_on__gte=since) | Q(end_reason=Mandate.EndReason.MOVED)
+    )
+    terms: dict[tuple, tuple[Mandate, Mandate]] = {}
+    for row in rows.order_by("start_on"):
+        first, _ = terms.pop((row.seat_id, row.person_id, row.start_on), (row, row))
+        is_continued = row.end_reason == Mandate.EndReason.MOVED
+        key = (row.seat_id, row.person_id, row.end_on) if is_continued else (row.pk,)
+        terms[key] = (first, row)
+    return list(terms.values())
 
 
 def _get_statutes_changes(since: date) -> Iterator[Change]:
@@ -109,15 +146,19 @@ def describe_subject(changes: Sequence[Change]) -> str:
 
 
 def summarise_changes(changes: Sequence[Change]) -> list[tuple[str, str]]:
-    """Return what the changes amount to, as (heading, details): who comes, stays or leaves, and the offices.
+    """Return what the changes amount to, as (heading, details)."""
+    return [(statement.heading, statement.details) for statement in _get_statements(changes)]
+
+
+def _get_statements(changes: Sequence[Change]) -> list[Statement]:
+    """Return what the file states: who comes, stays or leaves, the offices and the statutes.
 
     Somebody who is re-elected is named once, although one mandate ended and another started.
     """
-    keys = {change.key for change in changes}
-    changed = {change.mandate for change in changes if change.mandate}
+    mandates = {change: change.mandate for change in changes if change.mandate}
     current = set(get_officer_mandates().filter(active_on_q()))
-    started = {mandate for mandate in changed if f"start:{mandate.pk}" in keys}
-    ended = {mandate for mandate in changed if f"end:{mandate.pk}" in keys}
+    started = {row for change, row in mandates.items() if change.key.startswith(("start:", "resumed:"))}
+    ended = {row for change, row in mandates.items() if change.key.startswith("end:")}
     in_office = {mandate.person for mandate in current}
     in_office_before = {mandate.person for mandate in (current - started) | ended}
     re_elected = {
@@ -125,20 +166,30 @@ def summarise_changes(changes: Sequence[Change]) -> list[tuple[str, str]]:
         for new in started & current
         if any(old.person == new.person and old.seat.body == new.seat.body for old in ended)
     }
+    relieved = {
+        row.person
+        for change, row in mandates.items()
+        if change.key.startswith("office:") and not row.seat.office
+    }
     groups = [
         ("Entrée en fonction", in_office - in_office_before),
         ("Mandat renouvelé", re_elected),
         ("Fin des fonctions", in_office_before - in_office),
+        ("Siège désormais sans fonction", relieved & in_office),
     ]
-    summary = [(heading, _format_names(people)) for heading, people in groups if people]
+    statements = []
+    for heading, people in groups:
+        if causes := [change for change, row in mandates.items() if row.person in people]:
+            statements.append(Statement(heading, _format_names(people), causes))
     for office in Seat.Office:
-        if any(mandate.seat.office == office for mandate in changed):
+        if causes := [change for change, row in mandates.items() if row.seat.office == office]:
             holders = {mandate.person for mandate in current if mandate.seat.office == office}
-            summary.append((office.label, _format_names(holders) if holders else "Fonction vacante"))
+            details = _format_names(holders) if holders else "Fonction vacante"
+            statements.append(Statement(office.label, details, causes))
     for change in changes:
         if change.is_statutes:
-            summary.append(("Statuts", f"Modifiés le {french_date(change.day)}"))
-    return summary
+            statements.append(Statement("Statuts", f"Modifiés le {french_date(change.day)}", [change]))
+    return statements
 
 
 def _format_names(people: Iterable[Person]) -> str:

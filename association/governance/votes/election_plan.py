@@ -224,8 +224,8 @@ class ElectionPlan:
             rows = rows.filter(seat__body__kind=Body.Kind.BOARD)
         else:
             return []
-        rows = rows.select_related("person", "organisation").order_by("person__search_text", "pk")
-        return [Nominee(row.person, row.organisation) for row in rows]
+        rows = rows.select_related("person").with_represented(self.meeting.day)
+        return [Nominee(row.person, row.represented) for row in rows.order_by("person__search_text", "pk")]
 
     def get_eligible(self, post: PlannedPost) -> list[Nominee]:
         """Return the people on file who may stand for a post, each once."""
@@ -248,7 +248,7 @@ class ElectionPlan:
             if place.seat in post.selected and mandate and self._can_stand_again(mandate, place.seat):
                 has_deputy = place.deputy is not None and place.deputy != place.invalid_mandate
                 deputy = place.deputy.person if place.deputy and has_deputy else None
-                nominees[mandate.person] = Nominee(mandate.person, mandate.organisation, deputy)
+                nominees[mandate.person] = Nominee(mandate.person, mandate.represented, deputy)
         return list(nominees.values())
 
     def _can_stand_again(self, mandate: Mandate, seat: Seat) -> bool:
@@ -257,10 +257,10 @@ class ElectionPlan:
             return False
         if mandate.person.departed_on or not mandate.is_affiliated:
             return False
-        college_id = self.members.get(mandate.organisation) if mandate.organisation else None
+        college_id = self.members.get(mandate.represented) if mandate.represented else None
         if seat.college_id and college_id != seat.college_id:
             return False
-        return not get_refusal(validate_seat_holder, seat, mandate.person, mandate.organisation)
+        return not get_refusal(validate_seat_holder, seat, mandate.person, mandate.represented)
 
 
 def _is_elected(place: SeatState) -> bool:

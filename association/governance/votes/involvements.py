@@ -7,7 +7,15 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.html import format_html
 
 from association.governance.meetings.involvements import VIEW_MEETINGS, describe_meeting
+from association.governance.meetings.outcomes import FollowRoll
 from association.governance.models import Candidate, Meeting, Participant, Resolution, WrittenVote
+from association.governance.votes.outcomes import (
+    CANDIDACY_OUTCOMES,
+    CHANGE_DECISIONS,
+    PassDecision,
+    ReleaseDecision,
+)
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
 from association.involvements.registry import (
     Involvement,
     Line,
@@ -38,6 +46,11 @@ class Candidacies(Involvement[Candidate]):
     start = "resolution__item__meeting__starts_at"
     position = 35
     related = ("resolution__item__meeting__body", "person", "deputy", "organisation")
+    outcomes = CANDIDACY_OUTCOMES
+    unaffected_by = ALL_EVENTS - CANDIDACY_OUTCOMES.keys()
+
+    def get_held_filter(self, change: Change) -> Q:
+        return self.get_current_filter() & Q(resolution__item__meeting__starts_at__date__gte=change.on)
 
     def get_current_filter(self) -> Q:
         is_ended = Q(resolution__item__meeting__state__in=Meeting.State.ended())
@@ -82,6 +95,13 @@ class Consultations(Involvement[Participant]):
     start = "meeting__convened_at"
     line = Line.OPEN
     position = 65
+    outcomes = dict.fromkeys(
+        (*MOVES, *DEPARTURES, EventKind.COLLEGE, EventKind.LEAVING, EventKind.ABSORPTION), (FollowRoll(),)
+    )
+    unaffected_by = ALL_EVENTS - outcomes.keys()
+
+    def get_held_filter(self, change: Change) -> Q:
+        return self.get_current_filter() & Q(meeting__ends_at__date__gte=change.on)
 
     def get_rows(self) -> QuerySet[Participant]:
         states = [Meeting.State.CONVENED, Meeting.State.OPEN, *Meeting.State.held()]
@@ -130,6 +150,10 @@ class DecisionsToCarryOut(Involvement[Resolution]):
     line = Line.OPEN
     position = 55
     related = ("item__meeting__body",)
+    outcomes = dict.fromkeys(
+        DEPARTURES, (ReleaseDecision("owner"), PassDecision("owner", permission=CHANGE_DECISIONS))
+    )
+    unaffected_by = PERSON_EVENTS - DEPARTURES
 
     def get_rows(self) -> QuerySet[Resolution]:
         return Resolution.objects.filter(state__in=[State.ADOPTED, State.PROCLAIMED])

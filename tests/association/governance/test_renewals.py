@@ -98,14 +98,22 @@ def test_conversion_revives_lapsed_terms_that_nothing_followed(assembly):
     assert dict(converted) == {lapsed.pk: today().year, coming.pk: 2090}
 
 
-def test_officer_who_leaves_the_board_stays_until_the_next_officers_are_elected(assembly):
+def test_officer_who_is_not_re_elected_to_the_board_leaves_office(assembly):
     outgoing = seat_somebody("A")
     presidency = create_offices(body=get_body("executive"), start_on=BEGUN)[0]
     office = create_mandate(presidency, outgoing.person, renewal_year=today().year + 1)
+    assert office.end_display == "jusqu’à l’élection du prochain bureau"
     elect(assembly, [outgoing.seat], factories.create_person())
     (state,) = get_seat_states(Seat.objects.filter(pk=presidency.pk))
-    assert state.holder == office and "ne siège plus au conseil" in state.explanation
-    assert office.end_display == "jusqu’à l’élection du prochain bureau"
+    assert state.holder is None
+    assert "fin du mandat au conseil" in state.explanation
+
+
+def test_officer_who_is_re_elected_to_the_board_stays_in_office(assembly):
+    outgoing = seat_somebody("A")
+    office = create_mandate(create_offices(body=get_body("executive"), start_on=BEGUN)[0], outgoing.person)
+    elect(assembly, [outgoing.seat], outgoing.person)
+    assert Mandate.objects.active().filter(pk=office.pk).exists()
 
 
 def test_new_board_meets_at_once_with_those_who_stayed(assembly):

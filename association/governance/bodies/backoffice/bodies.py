@@ -212,8 +212,10 @@ class AppointView(TransitionView):
 
     def get_board_term(self) -> dict:
         """Return the dates of the latest term on the board, which the executive board usually shares."""
-        rows = Mandate.objects.active().filter(
-            seat__body__kind=Body.Kind.BOARD, origin=Mandate.Origin.ELECTION
+        rows = (
+            Mandate.objects.active()
+            .first_parts()
+            .filter(seat__body__kind=Body.Kind.BOARD, origin=Mandate.Origin.ELECTION)
         )
         return rows.order_by("-start_on").values("start_on", "renewal_year").first() or {}
 
@@ -316,6 +318,7 @@ BODY_FORM_PANELS = [
             FieldRowPanel([FieldPanel("name"), FieldPanel("short_name")]),
             FieldRowPanel([FieldPanel("kind"), FieldPanel("role")]),
             FieldRowPanel([FieldPanel("term_years"), FieldPanel("order")]),
+            FieldPanel("requires_board_seat"),
             FieldPanel("in_use"),
         ],
         heading="Informations générales",

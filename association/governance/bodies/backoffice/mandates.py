@@ -31,13 +31,14 @@ class MandateInspectView(RecordInspectView):
         if not row.is_active():
             return [Notice(f"Ce mandat est terminé depuis le {french_date(row.end_on)}.", tone="info")]
         if not row.is_affiliated:
-            return [Notice(f"{row.person} n’a plus de lien avec {row.organisation}.")]
+            return [Notice(f"{row.person} n’a plus de lien avec {row.represented}.")]
         if not row.is_still_member:
-            return [Notice(f"{row.organisation} n’est plus membre du collège de ce siège.")]
+            return [Notice(f"{row.represented} n’est plus membre du collège de ce siège.")]
         return []
 
     def get_sections(self):
-        fields = ["seat", ("Collège", lambda row: row.seat.college), "kind", "organisation", "start_on"]
+        fields = ["seat", ("Collège", lambda row: row.seat.college), "kind"]
+        fields += [("Organisation", lambda row: row.represented), "start_on"]
         fields += [("Jusqu’au", "last_day_display"), "end_reason", "origin", "decision"]
         return [
             self.build_fields_section("Mandat", fields),
@@ -68,7 +69,7 @@ class MandateViewSet(RecordViewSet):
     form_fields = []
     list_display = [
         "person",
-        Column("organisation", label="Organisation", classname="bo-wide"),
+        Column("represented", label="Organisation", classname="bo-wide"),
         Column("seat", label="Siège", sort_key="seat__order"),
         Column("get_kind_display", label="Qualité", sort_key="kind"),
         AbsoluteDateColumn("start_on", label="À partir du", sort_key="start_on", classname="bo-wide"),
@@ -85,7 +86,7 @@ class MandateViewSet(RecordViewSet):
         ("Nom", "person.last_name"),
         ("Prénom", "person.first_name"),
         ("Adresse e-mail", "person.preferred_email"),
-        ("Organisation", "organisation"),
+        ("Organisation", "represented"),
         ("À partir du", "start_on"),
         ("Jusqu’au", "last_day"),
         ("Année du renouvellement", "renewal_year"),
@@ -97,7 +98,7 @@ class MandateViewSet(RecordViewSet):
     def get_queryset(self, request):
         """Return the mandates, annotated with their validity on the requested day (today by default)."""
         on = get_as_of_date(request)
-        rows = Mandate.objects.select_related("seat__body", "seat__college", "person", "organisation")
+        rows = Mandate.objects.select_related("seat__body", "seat__college", "person").with_represented(on)
         return rows.prefetch_related("person__emails").with_organisation_link(on).with_membership(on)
 
 

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
+from typing import Any
 
 from django import forms
 from django.db.models import F
 from django.urls import reverse
 
 from association.governance.bodies.backoffice.rule_forms import make_remote_field
-from association.governance.bodies.services.mandates import mandates
+from association.governance.bodies.services.mandates import describe_office_ends, mandates
 from association.governance.bodies.services.seat_notifications import notify_on_mandate_change
 from association.governance.bodies.signatories import SIGNING_BODY_KINDS
 from association.governance.models import Body, Mandate, Seat
@@ -128,7 +129,7 @@ class SeatHolderForm(forms.Form):
         if data.get("person"):
             return data
         if director:
-            return data | {"person": director.person, "organisation": director.organisation}
+            return data | {"person": director.person}
         rows = Representative.objects.active().filter(organisation=data.get("organisation"), kind=self.kind)
         if len(rows) == 1:
             return data | {"person": rows[0].person}
@@ -186,7 +187,7 @@ class AppointmentForm(TermEndForm):
         if not self.body.is_executive:
             return []
         rows = Mandate.objects.active().filter(kind=Mandate.Kind.HOLDER, seat__body__kind=Body.Kind.BOARD)
-        return list(rows.select_related("person", "organisation").order_by("person__search_text"))
+        return list(rows.select_related("person").order_by("person__search_text"))
 
     def _has_offices_to_give(self) -> bool:
         """Return False if every office of the network already has its seat."""
@@ -223,10 +224,41 @@ class EndMandateForm(forms.Form):
         choices=[
             (reason.value, reason.label)
             for reason in EndReason
-            if reason not in (EndReason.SEAT, EndReason.ELECTION)
+            if reason not in (EndReason.SEAT, EndReason.ELECTION, EndReason.MOVED, EndReason.BOARD)
         ],
         initial=EndReason.RESIGNATION,
     )
+
+
+class ReviewMandateForm(forms.Form):
+    """The question put when a person no longer belongs to the organisation that they sit for."""
+
+    KEEP = "keep"
+    END = "end"
+    REPLACE = "replace"
+
+    answer = forms.ChoiceField(
+        label="Que devient son siège ?",
+        choices=[
+            (KEEP, "La personne le garde, pour une autre organisation"),
+            (END, "Elle le quitte"),
+            (REPLACE, "Il passe à quelqu’un d’autre"),
+        ],
+        widget=forms.RadioSelect,
+    )
+    organisation = forms.ModelChoiceField(label="Nouvelle organisation", queryset=Organisation.objects.all())
+    on = DatePickerField("À partir du", initial=today, help_text="Le premier jour de la nouvelle situation.")
+
+    def __init__(self, *args, seat: Seat, can_move: bool, **kwargs) -> None:
+        super().__init__(*args, **kwargs)
+        answer: Any = self.fields["answer"]
+        organisation: Any = self.fields["organisation"]
+        configure_organisation_field(organisation, seat)
+        organisation.required = False
+        organisation.help_text = f"Seulement si la personne garde son siège. {organisation.help_text}".strip()
+        if not can_move:
+            del self.fields["organisation"]
+            answer.choices = answer.choices[1:]
 
 
 class CorrectMandateForm(TermEndForm):
@@ -245,10 +277,12 @@ class CorrectMandateForm(TermEndForm):
 
     field_order = ["kind", "organisation", "start_on"]
 
-    def __init__(self, *args, seat, **kwargs):
+    def __init__(self, *args, seat, has_own_organisation, **kwargs):
         super().__init__(*args, body=seat.body, **kwargs)
         self.fields["renewal_year"].help_text = "Une année. Sans année ni date fixe, la durée est illimitée."
         configure_organisation_field(self.fields["organisation"], seat)
+        if not has_own_organisation:
+            del self.fields["organisation"]
 
     def clean(self):
         data = super().clean()
@@ -319,6 +353,10 @@ class CloseSeatView(TransitionView):
         "Son historique est conservé : la composition aux dates passées reste inchangée.",
         HOLDERS_NOTIFIED_NOTE,
     ]
+
+    def get_consequences(self) -> list[str]:
+        sitting = self.object.mandates.active()
+        return [*self.consequences, *(text for row in sitting for text in describe_office_ends(row, today()))]
 
     @classmethod
     def is_possible(cls, seat):

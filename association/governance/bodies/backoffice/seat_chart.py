@@ -10,8 +10,8 @@ from association.governance.bodies import seat_status
 from association.governance.bodies.backoffice.seat_actions import get_appointment_url
 from association.governance.bodies.rules.seats import SeatStatus
 
-#: The statuses for which the chart offers to appoint a holder. For an orphaned seat, it offers a replacement
-#: instead.
+#: The statuses for which the chart offers to appoint a holder. For an orphaned seat, it asks what becomes
+#: of the mandate instead.
 STATUSES_TO_FILL = frozenset({SeatStatus.VACANT, SeatStatus.EXPIRED, SeatStatus.EXPIRING})
 #: The singular and plural French label of each status, in the order of the totals.
 STATUS_LABELS = {
@@ -70,7 +70,9 @@ class SeatChart:
         if not self.acting:
             return SeatTile(state)
         if state.status == SeatStatus.ORPHANED:
-            return SeatTile(state, reverse("mandate:remplacer", args=[state.invalid_mandate.pk]), "Remplacer")
+            return SeatTile(
+                state, reverse("mandate:revoir", args=[state.invalid_mandate.pk]), "Revoir le siège"
+            )
         if state.status in STATUSES_TO_FILL:
             return SeatTile(state, get_appointment_url(state.seat), "Nommer un titulaire")
         return SeatTile(state)

@@ -241,7 +241,7 @@ def build_mandate_cells(row: Mandate) -> list[str]:
     return [
         link_to_record(row, row.get_kind_display()),
         link_to_record(row.person),
-        link_to_record(row.organisation) if row.organisation else "",
+        link_to_record(row.represented) if row.represented else "",
         french_date(row.start_on),
         row.last_day_display,
         row.get_origin_display(),

@@ -54,6 +54,12 @@ class Body(DatePollOwner, GeneratedSlugModel):
     term_years = models.PositiveSmallIntegerField(
         "durée d’un mandat, en années", default=3, help_text="Sert à proposer la date de fin des mandats."
     )
+    requires_board_seat = models.BooleanField(
+        "fonctions réservées aux membres du conseil",
+        default=True,
+        help_text="Pour un bureau : qui quitte le conseil d’administration quitte aussi le bureau. Décochez "
+        "si vos statuts ne l’exigent pas.",
+    )
     published = models.BooleanField(
         "visible sur le site", default=True, help_text="Décochez pour masquer l’instance sur le site."
     )
@@ -217,11 +223,15 @@ class Mandate(Dated):
         REPLACED = "replaced", "Remplacement"
         ELECTION = "election", "Nouvelle élection"
         SEAT = "seat", "Suppression du siège"
+        #: The same term goes on in the next row of the seat, for another organisation.
+        MOVED = "moved", "Poursuivi pour une autre organisation"
+        BOARD = "board", "Fin du mandat au conseil"
         OTHER = "other", "Autre motif"
 
     seat = models.ForeignKey(Seat, models.PROTECT, related_name="mandates", verbose_name="siège")
     kind = models.CharField("qualité", max_length=10, choices=Kind, default=Kind.HOLDER)
     person = models.ForeignKey(Person, models.PROTECT, related_name="mandates", verbose_name="personne")
+    #: Read `represented`: an officer who sits on the board has no organisation of their own.
     organisation = models.ForeignKey(
         Organisation,
         models.PROTECT,
@@ -247,6 +257,8 @@ class Mandate(Dated):
     is_affiliated: bool
     #: Annotated by `with_board_departure()`.
     has_left_board: bool
+    #: Annotated by `with_represented_id()`.
+    represented_id: int | None
 
     objects: ClassVar = MandateQuerySet.as_manager()
 
@@ -267,6 +279,17 @@ class Mandate(Dated):
 
     def __str__(self) -> str:
         return f"{self.person}, {self.get_kind_display().lower()}, {self.seat}"
+
+    @property
+    def represented(self) -> Organisation | None:
+        """The organisation that the person sits for. For an officer, lists need `with_represented()`."""
+        if not hasattr(self, "represented_id"):
+            if self.pk is None or not self.seat.body.is_executive:
+                return self.organisation
+            return Mandate.objects.with_represented().get(pk=self.pk).represented
+        if self.represented_id == self.organisation_id:
+            return self.organisation
+        return self.board_mandate.organisation  # type: ignore[attr-defined]
 
     @property
     def last_day(self) -> date | None:

@@ -1,27 +1,30 @@
 """The actions on mandates, and their validation.
 
 On any day, a seat has at most one holder and one deputy, who are different people. On a seat that belongs to
-a college, each represents a member of that college.
+a college, each represents a member of that college. The executive board follows the board: an officer sits
+for the organisation of their board seat, and their office ends with it.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection
-from contextlib import AbstractContextManager
+from collections.abc import Collection, Iterator
+from contextlib import AbstractContextManager, contextmanager
+from contextvars import ContextVar
+from copy import copy
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.db import transaction
 
 from association.governance.bodies.services.seat_notifications import notify_on_mandate_change
-from association.governance.models import Mandate, Seat
+from association.governance.models import Body, Mandate, Meeting, Participant, Seat
 from association.membership.models import Representative
 from association.membership.services.statuses import explain_not_member
 from association.people.models.reference import GENERAL_PRACTICE_CODES
 from association.records.term_services import TermService
 from association.records.terms import TermConflict
 from cms.core import audit
-from cms.core.dated import has_ended, today
+from cms.core.dated import ends_after_q, has_ended, today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import elide
 
@@ -31,6 +34,8 @@ if TYPE_CHECKING:
 
 
 EndReason = Mandate.EndReason
+#: The IDs of those who have left a board seat in the current `offices_follow()` block, each with the day.
+_leavers: ContextVar[list[tuple[int, date]] | None] = ContextVar("board_leavers", default=None)
 
 
 class MandateService(TermService[Mandate, Seat]):
@@ -69,6 +74,121 @@ class MandateService(TermService[Mandate, Seat]):
     ) -> None:
         row.end_reason = reason
         super().end_locked(row, on, user, reason=["", EndReason(reason).label], **changes)
+        if reason != EndReason.MOVED:
+            self._note_leaver(row, on, user)
+
+    def designate(self, *, replace: bool = False, user: User | None = None, **values: Any) -> Mandate:
+        with self.offices_follow(user):
+            return super().designate(replace=replace, user=user, **values)
+
+    def end_all(self, *, on: date, user: User | None = None, **filters: object) -> list[Mandate]:
+        with self.offices_follow(user):
+            rows = super().end_all(on=on, user=user, **filters)
+            for row in rows:
+                if row.start_on >= on:
+                    self._note_leaver(row, row.start_on, user)
+            return rows
+
+    @transaction.atomic
+    def correct(self, *, row: Mandate, user: User | None = None, **values: object) -> Mandate:
+        """Correct a mandate. The offices that ended with it, and the rolls of coming meetings, follow."""
+        before = self._lock_and_reload(row)
+        row = super().correct(row=row, user=user, **values)
+        if row.end_on != before.end_on and row.seat.body.kind == Body.Kind.BOARD:
+            self._move_office_ends(row, before.end_on, user)
+        if row.organisation_id != before.organisation_id:
+            update_coming_rolls(row.person)
+        return row
+
+    @transaction.atomic
+    def move(
+        self, *, row: Mandate, organisation: Organisation | None, on: date, user: User | None = None
+    ) -> Mandate:
+        """Have a person keep their seat for another organisation from a day, and return the mandate of then.
+
+        It is the same term, so nobody is e-mailed and nothing is to ratify or to declare. A second row
+        continues the first, which keeps the former organisation for the days before.
+
+        Raises:
+            BusinessRuleError: The day is to come, the mandate has ended by then, the organisation is the
+                same or is not in the seat's college, or it is that of a board seat.
+        """
+        row = self._lock_and_reload(row)
+        if on > today():
+            raise BusinessRuleError(
+                "Pour une date à venir, utilisez « Signaler un changement » sur la fiche de la personne."
+            )
+        if has_ended(row, on):
+            raise BusinessRuleError(self.error_messages["over"].format(row=row))
+        if get_board_mandate(row, on):
+            raise BusinessRuleError(
+                "Au bureau, l’organisation est celle du siège au conseil : revoyez celui-ci."
+            )
+        if organisation == row.represented:
+            raise BusinessRuleError("Ce mandat est déjà exercé pour cette organisation.")
+        validate_seat_college(row.seat, organisation, max(on, row.start_on))
+        changes = {"organisation": [str(row.represented or ""), str(organisation or "")]}
+        sequel = copy(row)
+        if on > row.start_on:
+            self.end_locked(row, on, user, EndReason.MOVED)
+            sequel.pk = None
+            sequel._state.adding = True
+            sequel.start_on = on
+        sequel.organisation = organisation
+        sequel.save()
+        self._log(sequel, "governance.move_mandate", user, changes)
+        update_coming_rolls(row.person)
+        return sequel
+
+    @contextmanager
+    def offices_follow(self, user: User | None, *, spared: Collection[int] = ()) -> Iterator[None]:
+        """Run a block in a transaction, then end the offices of those whom it has taken off the board.
+
+        Somebody who leaves one seat for another within the outermost block keeps their office.
+
+        Args:
+            spared: The IDs of people who keep their office in any case.
+        """
+        leavers: list[tuple[int, date]] = []
+        is_nested = _leavers.get() is not None
+        with transaction.atomic():
+            if is_nested:
+                yield
+                return
+            with _leavers.set(leavers):
+                yield
+            for person_id, on in leavers:
+                if person_id not in spared:
+                    self._end_offices(person_id, on, user)
+
+    def _note_leaver(self, row: Mandate, on: date, user: User | None) -> None:
+        if row.seat.body.kind != Body.Kind.BOARD:
+            return
+        if (leavers := _leavers.get()) is None:
+            self._end_offices(row.person_id, on, user)
+        else:
+            leavers.append((row.person_id, on))
+
+    def _end_offices(self, person_id: int, on: date, user: User | None) -> None:
+        offices = Mandate.objects.following_board().filter(ends_after_q(on), person=person_id)
+        for office in map(self._lock_and_reload, offices):
+            if get_board_mandate(office, on):
+                continue
+            if office.start_on < on:
+                self.end_locked(office, on, user, EndReason.BOARD)
+            else:
+                super().end_all(on=on, pk=office.pk, user=user)
+
+    def _move_office_ends(self, row: Mandate, former_end: date | None, user: User | None) -> None:
+        """Give the offices that ended with a board mandate its corrected end, unless they are taken since."""
+        offices = Mandate.objects.filter(person=row.person_id, end_reason=EndReason.BOARD, end_on=former_end)
+        for office in map(self._lock_and_reload, offices):
+            office.end_on = row.end_on
+            if not self.get_error(office, self._get_parent_terms(office)):
+                reason = EndReason.BOARD if row.end_on else ""
+                super().correct(row=office, end_on=row.end_on, end_reason=reason, user=user)
+        if row.end_on and row.end_on < (former_end or date.max):
+            self._note_leaver(row, row.end_on, user)
 
     @transaction.atomic
     def close_seat(self, *, seat: Seat, on: date, user: User | None = None) -> Seat:
@@ -100,24 +220,64 @@ class MandateService(TermService[Mandate, Seat]):
         validate_seat_dates(row.seat, row.start_on, row.end_on)
         if row.renewal_year and row.renewal_year < row.start_on.year and not row.end_on:
             raise BusinessRuleError("L’année du renouvellement ne peut pas précéder le début du mandat.")
+        organisation = row.organisation
         if row.pk is None or "organisation" in changed:
-            validate_seat_college(row.seat, row.organisation, _get_membership_day(row))
+            board_mandate = get_board_mandate(row, row.start_on)
+            if board_mandate and board_mandate.organisation:
+                organisation = board_mandate.organisation
+                row.organisation = None
+            validate_seat_college(row.seat, organisation, _get_membership_day(row, organisation))
         if row.pk is None or "person" in changed:
-            validate_seat_holder(row.seat, row.person, row.organisation)
+            validate_seat_holder(row.seat, row.person, organisation)
         super()._validate(row, changed)
 
 
-def _get_membership_day(row: Mandate) -> date:
+def get_board_mandate(row: Mandate, on: date) -> Mandate | None:
+    """Return the board mandate of a member of the executive board on a day, or on their first if later."""
+    if not row.seat.body.is_executive:
+        return None
+    rows = Mandate.objects.on_board().active(max(on, row.start_on)).filter(person=row.person_id)
+    return rows.order_by("-start_on", "-kind", "pk").first()
+
+
+def get_dependent_offices(row: Mandate, on: date) -> list[Mandate]:
+    """Return the mandates on the executive board that would end if a board mandate ended on a day."""
+    other_seats = Mandate.objects.on_board().active(on).filter(person=row.person_id).exclude(pk=row.pk)
+    if row.seat.body.kind != Body.Kind.BOARD or other_seats.exists():
+        return []
+    offices = Mandate.objects.following_board().filter(ends_after_q(on), person=row.person_id)
+    return list(offices.select_related("seat__body"))
+
+
+def describe_office_ends(row: Mandate, on: date) -> list[str]:
+    """Return a French sentence for each of `get_dependent_offices()`."""
+    return [
+        f"{row.person} quitte en même temps sa fonction ({office.seat.unnumbered_name}), qui est à pourvoir."
+        for office in get_dependent_offices(row, on)
+    ]
+
+
+def update_coming_rolls(person: Person) -> None:
+    """Name, on the rolls of the meetings that have not opened, the organisation that a person sits for."""
+    states = (Meeting.State.DRAFT, Meeting.State.CONVENED)
+    entries = Participant.objects.on_roll().filter(
+        person=person, seat__isnull=False, meeting__state__in=states
+    )
+    for entry in entries.select_related("meeting"):
+        day = entry.meeting.roll_day
+        rows = Mandate.objects.active(day).filter(person=person, seat=entry.seat_id).with_represented_id(day)
+        if mandate := rows.first():
+            entry.organisation_id = mandate.represented_id
+            entry.save(update_fields=["organisation"])
+
+
+def _get_membership_day(row: Mandate, organisation: Organisation | None) -> date:
     """Return the day on which the organisation of a mandate must be in the seat's college.
 
     It is the first day, except for a running mandate that is older than the membership on file: a network
     that starts using the site often enters its members without their history.
     """
-    if (
-        row.organisation
-        and row.is_active()
-        and not row.organisation.memberships.active(row.start_on).exists()
-    ):
+    if organisation and row.is_active() and not organisation.memberships.active(row.start_on).exists():
         return today()
     return row.start_on
 

@@ -13,7 +13,7 @@ from itertools import chain
 from django.db import transaction
 from django.db.models import Exists, OuterRef
 
-from association.governance.models import Mandate, Seat
+from association.governance.models import Body, Mandate, Seat
 from association.records.term_services import get_remaining_terms
 from cms.core.dated import ends_after_q, has_ended, today
 from cms.mail.services import queue_email
@@ -59,7 +59,7 @@ def _notify_starts_and_ends(before: list[Mandate], after: list[Mandate]) -> set[
     former_ends = {mandate.pk: mandate.end_on or date.max for mandate in before}
     for mandate in Mandate.objects.filter(pk__in=former_ends).exclude(person__in=list(notified)):
         if mandate.end_on and mandate.end_on < former_ends[mandate.pk]:
-            _notify_holder(mandate, "mandate_ended", mandate.end_on, is_over=has_ended(mandate))
+            _notify_of_end(mandate)
             notified.add(mandate.person_id)
     return notified
 
@@ -79,8 +79,16 @@ def notify_expired_mandates() -> None:
     expired = Mandate.objects.filter(
         ~Exists(renewals), end_on__range=(today() - MAX_END_NOTICE_DELAY, today()), seat__body__in_use=True
     )
-    for mandate in expired.select_related("person", "seat__body"):
-        _notify_holder(mandate, "mandate_ended", mandate.end_on, is_over=True)
+    for mandate in expired.exclude(end_reason=Mandate.EndReason.BOARD).select_related("person", "seat__body"):
+        _notify_of_end(mandate)
+
+
+def _notify_of_end(mandate: Mandate) -> None:
+    """Tell somebody of the end of a mandate, and in the same e-mail of the offices that end with it."""
+    offices = Mandate.objects.none()
+    if mandate.seat.body.kind == Body.Kind.BOARD:
+        offices = mandate.person.mandates.filter(end_reason=Mandate.EndReason.BOARD, end_on=mandate.end_on)
+    _notify_holder(mandate, "mandate_ended", mandate.end_on, is_over=has_ended(mandate), offices=offices)
 
 
 def _notify_holder(mandate: Mandate, event: str, day: date | None, **context: object) -> None:

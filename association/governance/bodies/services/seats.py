@@ -123,7 +123,7 @@ def appoint_people(
     Body.objects.select_for_update().get(pk=body.pk)
     if not people:
         raise BusinessRuleError("Indiquez qui est nommé à au moins un siège.")
-    with notify_on_mandate_change(*people):
+    with notify_on_mandate_change(*people), mandates.offices_follow(user):
         return [_appoint(seat, user, **line, **values) for seat, line in people.items()]
 
 

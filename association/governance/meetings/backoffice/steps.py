@@ -211,7 +211,9 @@ class MeetingSteps:
         declaration = PrefectureDeclaration.objects.filter(declared_on__gte=meeting.day).last()
         if declaration and not pending:
             return Step("Préfecture", f"Déclaré le {french_date(declaration.declared_on, 'j F')}", True)
-        detail = f"Au plus tard le {french_date(pending[0].due_on, 'j F')}" if pending else "À déclarer"
+        if not pending:
+            return None
+        detail = f"Au plus tard le {french_date(pending[0].due_on, 'j F')}"
         return Step("Préfecture", detail, False, self.actions.get(reverse("prefecturedeclaration:add")))
 
 

@@ -40,7 +40,7 @@ class MyBodiesView(PersonalAreaMixin, TemplateView):
 
     def get_context_data(self, **kwargs):
         user = self.request.user
-        mandates = Mandate.objects.visible_to(user).select_related("seat__body", "organisation")
+        mandates = Mandate.objects.visible_to(user).select_related("seat__body").with_represented()
         represented = Representative.objects.filter(person=self.person).select_related("organisation")
         past = get_past_participations(user).prefetch_related("meeting__approvals", "meeting__officers")
         return super().get_context_data(**kwargs) | {

@@ -251,6 +251,14 @@ def request_approval(*, meeting: Meeting, subject: str, user: User | None = None
 
 
 @transaction.atomic
+def withdraw_request(*, approval: Approval, user: User | None = None) -> None:
+    """Delete a request that has not been answered, which ends its link. Nobody is e-mailed."""
+    meeting = lock_meeting(approval.meeting)
+    meeting.approvals.filter(pk=approval.pk, approved_at=None).delete()
+    log_meeting_action(meeting, "governance.withdraw_approval_request", user)
+
+
+@transaction.atomic
 def approve(*, approval: Approval, content_hash: str, user: User | None = None) -> None:
     """Approve the agenda or sign the minutes, and notify whoever asked. A second call does nothing.
 

@@ -24,6 +24,7 @@ from association.governance.meetings.rules.meetings import (
     get_convener_error,
     is_short_notice,
 )
+from association.governance.meetings.services.copy_readers import get_unwritten_members, notify_copy_readers
 from association.governance.meetings.services.delegates import get_delegate_answers, notify_delegates
 from association.governance.meetings.services.document_bundles import build_document_bundles
 from association.governance.meetings.services.email_batches import send_convocations, send_emails
@@ -49,7 +50,11 @@ from association.governance.meetings.services.second_call import (
     get_earliest_day_after_first_call,
     get_too_early_message,
 )
-from association.governance.meetings.services.withdrawn_invitations import withdraw_invitations
+from association.governance.meetings.services.withdrawn_invitations import (
+    get_open_invitations,
+    send_cancellation,
+    withdraw_invitations,
+)
 from association.governance.models import (
     ItemKind,
     Mandate,
@@ -301,6 +306,37 @@ def invite_guest(
 
 
 @transaction.atomic
+def remove_guest(*, guest: Participant, notify: bool = True, user: User | None = None) -> None:
+    """Delete a guest with their answers and, unless `notify` is false, take the meeting off their calendar.
+
+    Raises:
+        BusinessRuleError: The meeting is already open.
+    """
+    meeting = lock_meeting(guest.meeting)
+    check_can_invite(meeting)
+    log_meeting_action(meeting, "governance.remove_guest", user, data={"participant": guest.pk})
+    meeting.participants.filter(pk=guest.pk, is_guest=True).delete()
+    if notify and guest.person:
+        for request in get_open_invitations(meeting, guest.person):
+            send_cancellation(meeting, guest.person, request)
+
+
+@transaction.atomic
+def change_guest_organisation(
+    *, guest: Participant, organisation: Organisation | None, user: User | None = None
+) -> None:
+    """Change the organisation under which a guest is listed. Nobody is e-mailed.
+
+    Raises:
+        BusinessRuleError: The meeting is already open.
+    """
+    meeting = lock_meeting(guest.meeting)
+    check_can_invite(meeting)
+    meeting.participants.filter(pk=guest.pk, is_guest=True).update(organisation=organisation)
+    log_meeting_action(meeting, "governance.change_guest", user, data={"participant": guest.pk})
+
+
+@transaction.atomic
 def send_meeting_reminders(
     *, meeting: Meeting, college: College | None = None, user: User | None = None
 ) -> NotificationResult:
@@ -373,6 +409,7 @@ def cancel(*, meeting: Meeting, reason: str, user: User | None = None) -> Notifi
         return NotificationResult(meeting)
     Proxy.objects.filter(giver__meeting=meeting).update(instruction="")
     notify_delegates(meeting, get_delegate_answers(meeting), "cancelled")
+    notify_copy_readers(meeting, get_unwritten_members(everybody), "cancelled")
     return send_emails(meeting, "cancelled", everybody, occasion="once")
 
 

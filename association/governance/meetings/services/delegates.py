@@ -14,7 +14,7 @@ from association.governance.meetings.services.meeting_emails import (
     get_message_key_prefix,
 )
 from association.governance.meetings.services.meeting_state import is_over
-from association.governance.models import Answer, Delegate, Meeting, Participant
+from association.governance.models import Answer, Delegate, Meeting, Participant, Proxy
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError, check_length
 from cms.core.french import add_article, format_list
@@ -114,15 +114,20 @@ def get_delegated_members(answer: Answer) -> list[Participant]:
 def notify_delegates(
     meeting: Meeting,
     answers: Iterable[Answer],
-    event: Literal["expected", "moved", "released", "cancelled"],
+    event: Literal["expected", "moved", "proxy_received", "proxy_taken_back", "released", "cancelled"],
     *,
     occasion: str | int = "",
+    **details: object,
 ) -> None:
     """E-mail the delegates of some answers, if they have an address. Those still expected get their link.
 
-    The delegate of several members gets one e-mail.
+    The delegate of several members gets one e-mail. It names the proxies that they will cast.
+
+    Args:
+        details: More template variables: the `changes` of a move, with the `day` and `when` that a released
+            delegate knew, or the `giver` of a proxy.
     """
-    has_link = event in ("expected", "moved")
+    has_link = event not in ("released", "cancelled")
     answers_by_delegate = defaultdict(list)
     for answer in answers:
         if answer.delegate_email and not (has_link and is_link_withheld(answer)):
@@ -131,8 +136,12 @@ def notify_delegates(
         answer = own_answers[0]
         names = sorted(str(row.participant) for row in own_answers)
         quoted_names = format_list(f"« {name} »" for name in names)
+        held = Proxy.objects.filter(holder__in=[row.participant_id for row in own_answers], ended_at=None)
+        givers = [add_article(str(proxy.giver)) for proxy in held.select_related("giver__organisation")]
         context = {
             "answer": answer,
+            "givers": format_list(givers) if givers else "",
+            "changes": [],
             "event": event,
             "link": DelegateLink(answer).url if has_link else "",
             "names": format_list([add_article(name) for name in names]),
@@ -142,6 +151,6 @@ def notify_delegates(
             kind="governance.delegate",
             to=answer.delegate_email,
             template="association/governance/meetings/emails/delegate.html",
-            context=get_meeting_email_context(meeting) | context,
+            context=get_meeting_email_context(meeting) | context | details,
             key=f"{get_message_key_prefix(meeting)}delegate:{answer.pk}:{event}:{occasion}",
         )

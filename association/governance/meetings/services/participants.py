@@ -183,7 +183,7 @@ def _build_seat_participants(meeting: Meeting) -> list[Participant]:
         participant = Participant(
             meeting=meeting,
             seat=seat,
-            organisation=mandate.organisation,
+            organisation=mandate.represented,
             college_id=seat.college_id,
             person=mandate.person if mandate.kind == Mandate.Kind.HOLDER else None,
             vote_weight=college_weight if seat.has_vote else 0,

@@ -6,7 +6,7 @@ The meeting is always locked first, so that concurrent requests cannot exceed a 
 from __future__ import annotations
 
 from datetime import datetime
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Literal, cast
 
 from django.db import transaction
 from django.db.models import QuerySet
@@ -21,7 +21,19 @@ from association.governance.meetings.rules.proxies import (
     get_proxy_denial_reason,
 )
 from association.governance.meetings.rules.quorum import ATTENDING_ANSWERS
-from association.governance.meetings.services.meeting_emails import get_rate_limit_start, notify_participant
+from association.governance.meetings.services.delegates import (
+    get_delegate_answers,
+    is_link_withheld,
+    notify_delegates,
+)
+from association.governance.meetings.services.meeting_emails import (
+    Recipient,
+    get_expected_deputies,
+    get_meeting_recipients,
+    get_rate_limit_start,
+    make_email_sender,
+    notify_participant,
+)
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.meetings.services.participants import (
     check_seat_unchanged,
@@ -42,6 +54,8 @@ from cms.core.models import AuditEntry
 if TYPE_CHECKING:
     from association.people.models import Person, User
 
+
+type ProxyNotice = Literal["proxy_received", "proxy_taken_back"]
 
 #: The limit on a member's proxies, and on edits of one instruction, per channel, because each is stored.
 #: Staff are exempt.
@@ -222,7 +236,43 @@ def decline_proxy(*, holder: Participant, giver: Participant, user: User | None 
         BusinessRuleError: The meeting is over.
     """
     meeting = lock_meeting(holder.meeting, MeetingAction.GIVE_PROXY)
-    return bool(decline_proxies_locked(meeting, holder.held_proxies.filter(giver=giver), user))
+    declined = decline_proxies_locked(meeting, holder.held_proxies.filter(giver=giver), user)
+    if declined and meeting.state == meeting.State.CONVENED:
+        _notify_stand_ins(meeting, declined[0], "proxy_taken_back")
+    return bool(declined)
+
+
+@transaction.atomic
+def lapse_proxy(*, proxy: Proxy, leaver: Participant, user: User | None = None) -> None:
+    """End a proxy because its giver or its holder no longer sits, and tell the other one.
+
+    Raises:
+        BusinessRuleError: The meeting is over.
+    """
+    meeting = lock_meeting(proxy.giver.meeting, MeetingAction.GIVE_PROXY)
+    is_given = leaver == proxy.giver
+    _end_proxies([proxy], Proxy.EndReason.REVOKED if is_given else Proxy.EndReason.DECLINED)
+    log_meeting_action(
+        meeting, "governance.end_proxy", user, data={"proxy": proxy.pk, "why": proxy.end_reason}
+    )
+    if is_given:
+        _notify_holder(meeting, proxy, "proxy_taken_back", has_lapsed=True)
+    else:
+        notify_participant(proxy.giver, "proxy_refused", proxy.pk, holder=proxy.holder)
+
+
+def check_can_revive(proxy: Proxy) -> None:
+    """Raise BusinessRuleError if an ended proxy is outdated, or the statutes no longer allow it."""
+    meeting = proxy.giver.meeting
+    answers = proxy.giver.answers.valid()
+    has_answered_since = proxy.ended_at and answers.filter(answered_at__gt=proxy.ended_at).exists()
+    has_moved = meeting.answers_reset_at and meeting.answers_reset_at > proxy.given_at
+    if meeting.state != meeting.State.CONVENED or has_moved or has_answered_since:
+        raise BusinessRuleError(
+            "La séance ou la réponse de ce membre a changé depuis : s’il le faut, enregistrez de nouveau "
+            "son pouvoir depuis la fiche de la séance."
+        )
+    _check_proxy_rules(meeting, get_attendance_snapshot(meeting), proxy.giver, proxy.holder)
 
 
 def decline_proxies_locked(meeting: Meeting, proxies: QuerySet[Proxy], user: User | None) -> list[Proxy]:
@@ -299,10 +349,37 @@ def get_possible_holders(giver: Participant) -> list[Participant]:
     return participants
 
 
-def _notify_holder(meeting: Meeting, proxy: Proxy, kind: str) -> None:
-    """E-mail the holder of a proxy that is given or taken back, unless the meeting has already opened."""
+def get_holder_readers(holder: Participant) -> list[Person | str | None]:
+    """Return who hears of the proxies of a member: its representative, and whoever comes in their place."""
+    meeting = holder.meeting
+    recipients = [*get_meeting_recipients(meeting, [holder]), *_get_announced_deputies(meeting, holder)]
+    answers = get_delegate_answers(meeting).filter(participant=holder)
+    addresses = [answer.delegate_email for answer in answers if not is_link_withheld(answer)]
+    return [*(recipient.person for recipient in recipients), *filter(None, addresses)]
+
+
+def _get_announced_deputies(meeting: Meeting, holder: Participant) -> list[Recipient]:
+    return [row for row in get_expected_deputies(meeting) if row.participant == holder and row.email]
+
+
+def _notify_holder(meeting: Meeting, proxy: Proxy, kind: ProxyNotice, *, has_lapsed: bool = False) -> None:
+    """E-mail `get_holder_readers()` that a proxy is given or taken back, unless the meeting has opened."""
     if proxy.holder and meeting.state == meeting.State.CONVENED:
-        notify_participant(proxy.holder, kind, proxy.pk, giver=proxy.giver)
+        notify_participant(proxy.holder, kind, proxy.pk, giver=proxy.giver, has_lapsed=has_lapsed)
+        _notify_stand_ins(meeting, proxy, kind, has_lapsed=has_lapsed)
+
+
+def _notify_stand_ins(meeting: Meeting, proxy: Proxy, kind: ProxyNotice, *, has_lapsed: bool = False) -> None:
+    """E-mail the deputy or the delegate who would cast a proxy."""
+    holder = cast(Participant, proxy.holder)
+    answer = holder.answers.valid().order_by("pk").last()
+    if answer and answer.kind == Answer.Kind.DELEGATE:
+        notify_delegates(meeting, [answer], kind, occasion=proxy.pk, giver=proxy.giver)
+    elif answer and answer.kind == Answer.Kind.DEPUTY:
+        for deputy in _get_announced_deputies(meeting, holder):
+            make_email_sender(meeting, kind, occasion=proxy.pk, giver=proxy.giver, has_lapsed=has_lapsed)(
+                deputy
+            )
 
 
 def _count_instruction_changes(meeting: Meeting, proxy: Proxy, via: str) -> int:

@@ -15,18 +15,22 @@ from association.governance.meetings.services.convocation import (
     get_location_problems,
     raise_blocking_problems,
 )
+from association.governance.meetings.services.copy_readers import get_unwritten_members, notify_copy_readers
 from association.governance.meetings.services.delegates import get_delegate_answers, notify_delegates
-from association.governance.meetings.services.email_batches import send_emails
+from association.governance.meetings.services.email_batches import send_convocations, send_emails
 from association.governance.meetings.services.issued_convocations import issue_convocation
 from association.governance.meetings.services.meeting_emails import (
     get_expected_deputies,
     get_expected_recipients,
+    get_withdrawals,
 )
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
+from association.governance.meetings.services.roll_updates import update_representatives
 from association.governance.meetings.services.withdrawn_invitations import withdraw_invitations
 from association.governance.models import Meeting, Presence, Proxy, VotingCode
 from association.meetings.changes import describe_changes, get_logistics
-from association.meetings.emails import NotificationResult
+from association.meetings.emails import NotificationResult, get_email_context
+from association.meetings.schedule import Slot
 from association.meetings.services import validate_meeting
 from association.records.changes import apply_changes
 from cms.core.french import format_list
@@ -43,6 +47,8 @@ def move_meeting(
 
     If the day changes, the notice is checked again. The roll and the rules stay those of the convocation.
     Answers, proxies and arrivals are reset if the day changes, or if the new mode removes a way of attending.
+    Each reader is told in terms of what they last heard: somebody whom only the new day concerns is convened.
+    An on-site meeting that gains a video link can be attended both ways, if the statutes allow it.
 
     Args:
         short_notice_reason: Why the meeting is urgent. It is required if the new day leaves a short notice.
@@ -55,6 +61,12 @@ def move_meeting(
     meeting = lock_meeting(meeting, MeetingAction.MOVE)
     day = meeting.day
     before = get_logistics(meeting)
+    former = Slot(meeting.starts_at, meeting.ends_at)
+    former_context = get_email_context(meeting)
+    withdrawn = get_withdrawals(meeting)
+    informed = {row.person for row in get_expected_recipients(meeting) if row.email not in withdrawn}
+    if _gains_link_on_site(meeting, values):
+        values["mode"] = Meeting.Mode.MIXED
     changes = apply_changes(meeting, values)
     validate_meeting(meeting)
     another_day = meeting.day != day
@@ -77,19 +89,38 @@ def move_meeting(
         return NotificationResult(meeting)
     changed = format_list([change["label"].lower() for change in news])
     issue_convocation(meeting, f"Changement : {changed}")
-    notify_delegates(
-        meeting, delegate_answers, "released" if must_answer_again else "moved", occasion=meeting.sequence
-    )
+    if must_answer_again:
+        heard = {name: former_context[name] for name in ("day", "when")}
+        notify_delegates(
+            meeting, delegate_answers, "released", occasion=meeting.sequence, changes=news, **heard
+        )
+    else:
+        notify_delegates(meeting, delegate_answers, "moved", occasion=meeting.sequence, changes=news)
     context = {"changes": news, "again": must_answer_again}
     expected = get_expected_recipients(meeting)
-    result = send_emails(meeting, "meeting_changed", expected, occasion=meeting.sequence, **context)
+    newcomers = [row for row in expected if row.person and row.person not in informed]
+    others = [row for row in expected if row not in newcomers]
+    result = send_emails(meeting, "meeting_changed", others, occasion=meeting.sequence, **context)
+    if newcomers:
+        update_representatives(meeting)
+        entries = meeting.participants.filter(pk__in=[row.participant.pk for row in newcomers]).with_names()
+        result += send_convocations(meeting, list(entries), occasion=f"move{meeting.sequence}")
+    notify_copy_readers(
+        meeting, get_unwritten_members(expected), "moved", occasion=meeting.sequence, changes=news
+    )
     addresses = {recipient.email for recipient in expected}
     if released := [deputy for deputy in deputies if deputy.email not in addresses]:
         result += send_emails(
             meeting, "meeting_changed", released, occasion=meeting.sequence, withdrawn=True, **context
         )
-    withdraw_invitations(meeting)
+    withdraw_invitations(meeting, former=former)
     return result
+
+
+def _gains_link_on_site(meeting: Meeting, values: dict[str, object]) -> bool:
+    stays_on_site = meeting.mode == values.get("mode", meeting.mode) == Meeting.Mode.ON_SITE
+    gains_link = bool(values.get("link")) and not meeting.link
+    return stays_on_site and gains_link and meeting.rule_set.remote_attendance
 
 
 def _reset_answers(meeting: Meeting) -> None:

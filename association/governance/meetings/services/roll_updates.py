@@ -17,6 +17,8 @@ from association.governance.bodies.signatories import get_president
 from association.governance.meetings.convocation_document import format_participant
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.attendance import record_departure
+from association.governance.meetings.services.copy_readers import notify_copy_readers
+from association.governance.meetings.services.delegates import get_delegate_answers, notify_delegates
 from association.governance.meetings.services.email_batches import send_convocations
 from association.governance.meetings.services.meeting_emails import (
     get_meeting_recipients,
@@ -202,6 +204,7 @@ def update_roll(
         add_later_change(meeting, f"La présidence de la consultation est désormais {holder}.")
     entry = log_meeting_action(meeting, "governance.convene_newcomers", user)
     _replace_representatives(changes)
+    _release_attendants(meeting, changes, f"roll{entry.pk}")
     # Two members may swap seats, and a seat is on the roll only once: free them until each is saved below.
     moving = [change.old.pk for change in changes if change.old and change.changes_seat]
     meeting.participants.filter(pk__in=moving).update(removed_at=now)
@@ -290,6 +293,15 @@ def _apply(meeting: Meeting, change: RollChange, occasion: str, user: User | Non
     if not new.has_vote or old.college_id != new.college_id:
         for proxy in new.held_proxies.filter(ended_at=None):
             notify_vote_activity(proxy.giver, None, f"{occasion}:held{new.pk}", changed_member=new)
+
+
+def _release_attendants(meeting: Meeting, changes: list[RollChange], occasion: str) -> None:
+    """Tell the delegates and the correspondents of the members that are about to be taken off the roll."""
+    removed = [change.old for change in changes if change.old and change.new.removed_at]
+    if removed and meeting.state == Meeting.State.CONVENED and not meeting.is_past_end_time:
+        answers = get_delegate_answers(meeting).filter(participant__in=removed)
+        notify_delegates(meeting, answers, "released", occasion=occasion)
+        notify_copy_readers(meeting, removed, "removed", occasion=occasion)
 
 
 def _replace_representatives(changes: list[RollChange]) -> None:

@@ -147,6 +147,7 @@ class ProclaimElectionView(ConsoleFormView[AgendaItem]):
             "seat_choices": self.seat_choices,
             "choosing": {winner for row in self.short_seats for winner in row.winners},
             "outgoing": [place.outgoing for place in places if place.outgoing not in (None, *winners)],
+            "offices_left": elections.get_offices_left([election for election, _ in groups], places),
             "open_seats": sum(election.open_seats for election in self.votes.elections_to_proclaim),
             "terms": self.terms,
         }

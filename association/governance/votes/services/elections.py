@@ -37,7 +37,8 @@ def proclaim(
     `SeatAssigner` says who gets which seat: the shortest terms go to the last elected. Outgoing holders are
     notified by e-mail, and their deputies leave with them: their terms end with the proclamation. So do the
     terms that this election was to renew, on the seats for which nobody was elected. Somebody elected to an
-    office leaves the seat of the one that they held, on the board or on the executive board.
+    office leaves the seat of the one that they held, on the board or on the executive board. Somebody who
+    leaves the board leaves the executive board too, unless they stand in another election of the meeting.
 
     Args:
         chosen_seats: By seat ID, the ID of the winner who takes it whatever their votes.
@@ -65,7 +66,8 @@ def proclaim(
     if any(end.end_on and end.end_on <= day for end in ends.values()):
         raise BusinessRuleError("Un mandat ne peut pas se terminer avant le jour de l’élection.")
     decision = f"{meeting.body}, {format_long_date(meeting.starts_at)}"[:200]
-    with notify_on_mandate_change(*election.seats.all()):
+    spared = _get_other_board_candidate_ids(election)
+    with notify_on_mandate_change(*election.seats.all()), mandates.offices_follow(user, spared=spared):
         new_mandates = _create_mandates(election, assignments, day, ends, decision, user)
         _end_outgoing_terms(election, day, user)
     election.state = Resolution.State.PROCLAIMED
@@ -92,6 +94,36 @@ def proclaim_together(
             resolution=resolution, chosen_seats=chosen_seats, term_ends=term_ends, user=user
         )
     return new_mandates
+
+
+def _get_other_board_candidate_ids(election: Resolution) -> set[int]:
+    """Return the IDs of those who may still win a board seat in another election of the same meeting."""
+    candidates = Candidate.objects.exclude(resolution=election).filter(
+        withdrawn=False,
+        resolution__item__meeting=election.item.meeting_id,
+        resolution__state=Resolution.State.PREPARED,
+        resolution__seats__body__kind=Body.Kind.BOARD,
+    )
+    return set(candidates.values_list("person", flat=True))
+
+
+def get_offices_left(
+    elections: Sequence[Resolution], previews: Sequence[AppointmentPreview]
+) -> list[Mandate]:
+    """Return the mandates on the executive board that end if these elections are proclaimed."""
+    if not elections:
+        return []
+    day = elections[0].item.meeting.day
+    seats = [preview.seat for preview in previews]
+    is_due = Q(seat__elections__in=elections, end_on=None, renewal_year__lte=day.year)
+    sitting = Mandate.objects.on_board().active(day)
+    leaving = sitting.filter(Q(seat__in=seats) | is_due)
+    staying = sitting.exclude(pk__in=leaving.values("pk"))
+    elected = {preview.candidate.person_id for preview in previews}
+    elected |= {preview.candidate.deputy_id for preview in previews if preview.candidate.deputy_id}
+    offices = Mandate.objects.following_board().active(day).filter(person__in=leaving.values("person"))
+    offices = offices.exclude(person__in=elected).exclude(person__in=staying.values("person"))
+    return list(offices.select_related("person", "seat__body"))
 
 
 def _check_no_tie(assignments: Sequence[Assignment]) -> None:

@@ -350,7 +350,7 @@ def add_candidate(
 def _find_organisation(person: Person, seat: Seat, day: date) -> Organisation | None:
     """Return the member of a seat's college that a person sits for or represents, if there is only one."""
     rows: list[Mandate | Representative] = [
-        *person.mandates.active(day),
+        *person.mandates.active(day).exclude(organisation=None),
         *Representative.objects.active(day).filter(person=person),
     ]
     eligible = {
@@ -390,6 +390,44 @@ def withdraw_candidate(*, candidate: Candidate, notify: bool = True, user: User 
             recipient=current.person,
         )
     return election
+
+
+def check_not_voted_on(resolution: Resolution) -> None:
+    """Raise BusinessRuleError unless the candidacies of an election can still be changed at will."""
+    check_takes_candidates(resolution)
+    if resolution.ballots.exclude(state=Ballot.State.VOID).exists():
+        raise BusinessRuleError(
+            "Un tour a eu lieu : les candidatures se modifient depuis la console de la séance."
+        )
+
+
+@transaction.atomic
+def change_candidacy(
+    *,
+    candidate: Candidate,
+    organisation: Organisation | None,
+    deputy: Person | None,
+    user: User | None = None,
+) -> None:
+    """Change the organisation or the deputy of a candidate, who keeps their rank. Nobody is e-mailed.
+
+    Raises:
+        BusinessRuleError: A round was held, or the new organisation is not in the college of the seat.
+    """
+    election = _lock(candidate.resolution, check_not_voted_on)
+    current = election.candidates.get(pk=candidate.pk)
+    if organisation != current.organisation:
+        validate_seat_college(get_wanted_seat(current), organisation, election.item.meeting.day)
+        current.organisation = organisation
+        current.entered_organisation = str(organisation or "")
+    current.deputy = deputy
+    current.save(update_fields=["organisation", "entered_organisation", "deputy"])
+    _log(election, "governance.change_candidacy", user, election.item.meeting, current.person)
+
+
+def get_wanted_seat(candidate: Candidate) -> Seat:
+    """Return a seat of the post for which somebody stands."""
+    return candidate.seat or candidate.resolution.seats.all()[0]
 
 
 @transaction.atomic

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import Max
+from django.db.models import Exists, Max, OuterRef
 
 from association.governance.meetings.services import agendas
 from association.governance.meetings.services.minutes_approval import get_approval_text
@@ -67,7 +67,10 @@ def get_co_opted_names(meeting: Meeting) -> list[str]:
     mandates = Mandate.objects.active(meeting.day).filter(origin=Mandate.Origin.CO_OPTION)
     held = Meeting.objects.filter(body=meeting.body_id, state__in=Meeting.State.held(), without_quorum=False)
     if last := held.filter(starts_at__lt=meeting.starts_at).order_by("starts_at").last():
-        mandates = mandates.filter(start_on__gte=last.day)
+        recent = Mandate.objects.first_parts().filter(
+            seat=OuterRef("seat"), person=OuterRef("person"), start_on__gte=last.day
+        )
+        mandates = mandates.filter(Exists(recent))
     return list(dict.fromkeys(str(mandate.person) for mandate in mandates.select_related("person")))
 
 
