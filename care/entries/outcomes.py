@@ -156,7 +156,10 @@ class TransferEntry(AbsorbedEntryOutcome):
     def get_details(self, row: Entry, change: Change) -> list[str]:
         if row.validated_on is None or self.get_values(row, change).keys().isdisjoint(row.SUPPLY_FIELDS):
             return []
-        return ["Le changement rejoint le prochain lot soumis à l’autorité. L’activité passée ne change pas."]
+        details = ["Le changement rejoint le prochain lot soumis à l’autorité, et vaut dès sa validation."]
+        if change.details.get("close") and _is_own_entry(row, change):
+            details.append("D’ici là, la fiche est fermée avec l’établissement.")
+        return details
 
 
 class CloseEntry(AbsorbedEntryOutcome):
