@@ -50,7 +50,9 @@ def make_local_datetime(day: date, hour: time = time.min) -> datetime:
 def plan_sessions(boards: Sequence[TumorBoard]) -> None:
     """Update the next year of sessions to match each board's schedule, deadline and suspensions.
 
-    Sessions that have begun are never changed. The caller must have locked the boards' rows.
+    The participants are told when a session that was dated by hand, of which they may have had an e-mail, is
+    suspended or resumes. Sessions that have begun are never changed. The caller must have locked the boards'
+    rows.
     """
     now = timezone.now()
     first = today()
@@ -82,6 +84,7 @@ def plan_sessions(boards: Sequence[TumorBoard]) -> None:
             _set_computed_fields(BoardSession(board=board, planned_on=day), board, days)
             for day in changes.missing_days
         ]
+        announced = _get_manual_starts(sessions)
         for session in sessions:
             if session.pk not in changes.obsolete_keys and session.starts_at > now:
                 before = [getattr(session, name) for name in COMPUTED_FIELDS]
@@ -89,9 +92,14 @@ def plan_sessions(boards: Sequence[TumorBoard]) -> None:
                 if before != [getattr(session, name) for name in COMPUTED_FIELDS]:
                     session.updated_at = now
                     changed.append(session)
+        _email_participants(board, board.participant_emails.split(), announced, _get_manual_starts(sessions))
     BoardSession.objects.filter(pk__in=obsolete_ids).delete()
     BoardSession.objects.bulk_update(changed, [*COMPUTED_FIELDS, "updated_at"], batch_size=100)
     BoardSession.objects.bulk_create(new, batch_size=500)
+
+
+def _get_manual_starts(sessions: Sequence[BoardSession]) -> set[datetime]:
+    return {session.starts_at for session in sessions if session.is_manual and session.is_held}
 
 
 @transaction.atomic
@@ -314,15 +322,23 @@ def notify_participants(
             "Vous avez atteint le nombre maximal d’envois pour aujourd’hui. Décochez « Prévenir les "
             "participants par e-mail »."
         )
+    _email_participants(board, emails, before, after, sender=user.email)
+    return len(emails)
+
+
+def _email_participants(
+    board: TumorBoard, emails: Sequence[str], before: set[datetime], after: set[datetime], *, sender: str = ""
+) -> None:
+    if before == after:
+        return
     for email in emails:
         queue_email(
             kind="care.sessions_changed",
             to=email,
             template="care/boards/emails/sessions_changed.html",
             context={"board": board, "removed": sorted(before - after), "added": sorted(after - before)},
-            reply_to=board.professional_email or board.email or user.email,
+            reply_to=board.professional_email or board.email or sender,
         )
-    return len(emails)
 
 
 def _notify_sessions_taken_back(

@@ -405,3 +405,17 @@ def test_session_held_on_monday_counts_for_its_week(board, clock):
     move_clock(clock, 2027, 3, 3, 9)
     change(board, schedule=clean_schedule("vendredi 8 h"))
     assert get_days_held(board, 2027, 3) == [1, 12, 19, 26]
+
+
+def test_participants_are_told_when_a_suspension_takes_a_session_that_was_added(board):
+    day = care_factories.days_from_today(22)
+    sessions.add_session(board=board, day=day, hour=time(9))
+    TumorBoard.objects.update(participant_emails="anne@chu.invalid")
+
+    for suspended_from, subject in ((day, "pas de séance"), (None, ": séance le")):
+        TumorBoard.objects.update(suspended_from=suspended_from)
+        with record_effects() as effects:
+            sessions.plan_all_sessions()
+            sessions.plan_all_sessions()
+        assert effects.emails == [("care.sessions_changed", "anne@chu.invalid")]
+        assert subject in normalise_spaces(effects.messages[0].subject)
