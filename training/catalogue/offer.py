@@ -85,7 +85,7 @@ class ListedSession(NamedTuple):
 
     @property
     def days(self) -> str:
-        """The days in French, as in « 28 et 29 janvier 2027 »."""
+        """The days in French, as in « 28 et 29 janvier 2027 »."""
         return format_sitting_days(self.sittings)
 
     @property
@@ -111,7 +111,7 @@ class ListedSession(NamedTuple):
 
     @property
     def towns(self) -> str:
-        """The towns, as in « Albi, Rodez »."""
+        """The towns, as in « Albi, Rodez »."""
         return format_towns(self.sittings)
 
 
@@ -289,15 +289,14 @@ class OfferedCourse:
         return None
 
     @property
-    def public_trainer_names(self) -> set[str]:
-        """The names that a half-day may display: those of the signed team, if it has several members."""
-        team = {member["name"] for member in self.signed.content["team"]}
-        return team if len(team) > 1 else set()
+    def names_trainers(self) -> bool:
+        """Whether the half-days name their trainers: they are listed, and the team has several members."""
+        return self.lists_dates and len(self.signed.content["team"]) > 1
 
     @property
     def timetables(self):
         """A (session, Timetable) pair for each session that is not past."""
-        names = self.public_trainer_names if self.lists_dates else set()
+        names = None if self.names_trainers else ()
         return [
             (date, build_timetable(date.sittings, allowed_names=names)) for date in self.upcoming_sessions
         ]
@@ -357,7 +356,7 @@ def get_offered_course(slug: str | Subquery, now: datetime) -> OfferedCourse | N
         offered.dates = current or offered.dates[-1:]
         load_sittings(offered.dates)
         prefetch_related_objects([offered.course], "ticket_types")
-        if offered.public_trainer_names and offered.lists_dates:
+        if offered.names_trainers:
             slots = [
                 slot
                 for session in offered.upcoming_sessions
@@ -481,7 +480,7 @@ class CourseSearch:
 
 
 def format_month(day: date) -> str:
-    """Format a month in French, as in « mars 2027 »."""
+    """Format a month in French, as in « mars 2027 »."""
     return f"{MONTHS[day.month]} {day.year}"
 
 

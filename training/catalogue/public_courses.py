@@ -1,7 +1,7 @@
 """The rule that makes a course public: it has a published funding charter that is still valid.
 
-No field of a course publishes it. The site shows its title, themes, professions, team and funding as signed
-in the charter, and the current values of the rest (price, programme, dates).
+No field of a course publishes it. The site shows its title, themes, professions, interests and funding as
+signed in the charter, and the current values of the rest (price, programme, dates, who speaks).
 
 A course that took place keeps its page afterwards, as last signed, but takes no registration.
 """

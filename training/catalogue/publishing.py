@@ -22,7 +22,8 @@ from training.catalogue.models import (
     Trainer,
     TrainingProvider,
 )
-from training.catalogue.services import repeat_session, unassign_former_trainers, update_session_dates
+from training.catalogue.services import repeat_session, update_session_dates
+from training.catalogue.team import follow_team
 from training.catalogue.timetable import count_hours
 from training.charter.services.versions import update_charter
 from training.registration.models import SignUpTerms
@@ -134,8 +135,7 @@ def update_course_with_session(
         if changes := diff_values(record, before, get_editable_values(record)):
             audit.record(record, "backoffice.edit", changes=changes, user=user)
     update_session_dates(session)
-    unassign_former_trainers(course)
-    update_charter(course=course, notify=notify, user=user)
+    follow_team(course=course, notify=notify, user=user)
     return course
 
 

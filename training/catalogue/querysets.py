@@ -110,6 +110,10 @@ class CourseSessionQuerySet(BaseQuerySet):
     def not_cancelled(self) -> Self:
         return self.filter(cancelled_on=None)
 
+    def coming(self) -> Self:
+        """Return the sessions that are neither cancelled nor over, including the undated ones."""
+        return self.not_cancelled().exclude(ends_at__lte=timezone.now())
+
     def this_week(self) -> Self:
         """Filter to the sessions, not cancelled, that are in progress or start within seven days."""
         now = timezone.now()

@@ -1,4 +1,4 @@
-"""The write operations of the catalogue: training needs and sessions."""
+"""The write operations of the catalogue: training needs, trainers and sessions."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
 from training.billing.services.fees import get_session_invoices
-from training.catalogue.models import Course, CourseSession, SessionSlot, TrainingNeed
+from training.catalogue.models import Course, CourseSession, SessionSlot, Trainer, TrainingNeed
 from training.catalogue.rules import SessionStatus
 from training.charter.services.years import move_funding_income, update_funding_year
-from training.registration.services import attendance, cancelling, tickets, waiting_list
+from training.registration.services import attendance, cancelling, speaker_notices, tickets, waiting_list
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -89,6 +89,17 @@ def record_need(
     )
 
 
+# Trainers.
+
+
+@transaction.atomic
+def retire_trainer(*, trainer: Trainer, user: User | None = None) -> None:
+    """Stop offering a trainer for new courses."""
+    trainer.in_use = False
+    trainer.save(update_fields=["in_use", "updated_at"])
+    audit.record(trainer, "wagtail.edit", user=user, changes={"in_use": [True, False]})
+
+
 # Sessions: setting their dates from their half-days, cancelling them, repeating them.
 
 
@@ -111,6 +122,8 @@ def update_session_dates(session: CourseSession) -> CourseSession:
             move_funding_income(course_id=session.course_id, from_year=former_year, to_year=year)
     tickets.ensure_ticket_types(session)
     waiting_list.update(session)
+    if starts_at and not session.announced_to_speakers and not session.has_ended():
+        speaker_notices.note_team(session)
     return session
 
 
@@ -193,13 +206,6 @@ def repeat_session(
     new_session = update_session_dates(new_session)
     audit.record(new_session, "catalogue.copy_session", user=user, data={"session": session.pk})
     return new_session
-
-
-def unassign_former_trainers(course: Course) -> None:
-    """Remove trainers who left a course's team from its upcoming half-days. Past half-days keep them."""
-    upcoming_slots = SessionSlot.objects.filter(session__course=course, day__gte=today())
-    assignments = SessionSlot.trainers.through.objects.filter(sessionslot__in=upcoming_slots)
-    assignments.exclude(trainer__in=course.team.teaching().values("trainer")).delete()
 
 
 @transaction.atomic

@@ -12,6 +12,8 @@ audit.register(
         "registration.say": "Besoins particuliers modifiés",
         "registration.change_choices": "Choix modifiés",
         "registration.correct_name": "Nom corrigé",
+        "registration.change_employer": "Employeur changé",
+        "registration.keep_employer": "Place laissée au titre de l’ancien employeur",
         "registration.claim": "Place commandée pour une personne déjà inscrite",
         "registration.join_order": "Place mise sur une commande",
         "registration.close_claim": "Ligne retirée de la commande",

@@ -21,6 +21,7 @@ MAIL_KIND_LABELS = {
     "replay": "Supports ou replay d’une formation ou d’un événement",
     "refused": "Inscription à une formation, non retenue",
     "cancelled": "Inscription à une formation, annulée",
+    "speaker_left": "Place d’un ancien intervenant, annulée",
     "claimed": "Commande d’une place pour une personne déjà inscrite",
     "put_on_order": "Place mise sur une commande par le réseau",
     "order_summary": "Récapitulatif d’une commande, ou annulation hors délai",
@@ -35,6 +36,11 @@ for name, label in MAIL_KIND_LABELS.items():
         resend_advice="La personne retrouve sa page dans Mon espace.",
         permission="registration.view_registration",
     )
+kinds.register(
+    "registration.speaker",
+    "Changement ou annulation, annoncé à un intervenant",
+    permission="catalogue.view_coursesession",
+)
 kinds.register(
     "registration.sheet",
     "Feuille de présence d’une formation",

@@ -75,7 +75,7 @@ def test_manager_notifies_participants_and_whoever_ordered_at_once_and_only_once
     manager.post(url)
     count_notices()
     addresses = [message.address for message in Message.objects.order_by("pk")[before:]]
-    assert addresses[-1] == OFFICE and len(addresses) == len(set(addresses)) == 3
+    assert addresses[2:] == [OFFICE, "intervenante@exemple.invalid"] and len(set(addresses)) == 4
 
 
 def test_amended_agreement_names_and_closes_the_previous_one(session):

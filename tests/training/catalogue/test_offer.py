@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 
-import pytest
 from django.utils import timezone
 
 from association.people.models import Profession
@@ -14,8 +13,7 @@ from tests.training import factories as training_factories
 from tests.training.factories import create_bare_session
 from training.catalogue.agenda_source import get_session_entries
 from training.catalogue.models import Course
-from training.catalogue.offer import CourseSearch, OfferedCourse, get_offered_course
-from training.catalogue.public_courses import SignedProgramme
+from training.catalogue.offer import CourseSearch, get_offered_course
 from training.catalogue.search import get_course_entries
 
 SECOND = timedelta(seconds=1)
@@ -91,12 +89,6 @@ def test_course_page_shows_the_sessions_of_a_published_course_however_old(course
     assert [row.pk for row in offered.upcoming_sessions] == [cancelled.pk, planned.pk]
     assert [(row.pk, row.towns) for row in offered.scheduled_sessions] == [(planned.pk, "Albi")]
     assert get_offered_course(courses["Secrète"].slug, now) is None
-
-
-@pytest.mark.parametrize(("team", "expected"), [("A", set()), ("AB", {"A", "B"})])
-def test_half_days_name_only_the_signed_team_and_only_if_it_has_several_members(team, expected):
-    signed = SignedProgramme("", {}, {}, {"team": [{"name": name} for name in team]})
-    assert OfferedCourse(Course(), signed).public_trainer_names == expected
 
 
 def test_agenda_lists_dated_sessions_of_published_courses_under_their_signed_title(courses, now):

@@ -19,6 +19,7 @@ from tests.training.registration.conftest import course as course
 from tests.training.rows import create_seat, list_states, mark, refused, reload
 from training.catalogue import services
 from training.catalogue.models import SessionSlot, TicketType
+from training.catalogue.team import unassign_former_trainers
 
 pytestmark = pytest.mark.django_db
 
@@ -118,7 +119,7 @@ def test_former_trainer_leaves_only_the_half_days_of_that_course_from_today_on(c
         slot.trainers = [member, former]
         slot.save()
         slots.append(slot)
-    services.unassign_former_trainers(course)
+    unassign_former_trainers(course)
     assert [set(reload(slot).trainers.all()) for slot in slots] == [
         {member},
         {member, former},

@@ -1,4 +1,4 @@
-"""The back-office list, form and detail page of courses (« Formations »)."""
+"""The back-office list, form and detail page of courses (« Formations »)."""
 
 import django_filters
 from django.shortcuts import redirect
@@ -42,9 +42,9 @@ from training.catalogue.event_access import has_permission
 from training.catalogue.models import Course, CourseSession, TrainingProvider
 from training.catalogue.publishing import get_course_defaults, get_only_session
 from training.catalogue.section_pages import create_sections
-from training.catalogue.services import apply_ticket_types, unassign_former_trainers
+from training.catalogue.services import apply_ticket_types
+from training.catalogue.team import follow_team
 from training.charter.backoffice.course_part import CharterPart
-from training.charter.services.versions import update_charter
 from training.registration.backoffice.detail_parts import TermsPart
 
 PROGRAMME_PANEL = InlinePanel(
@@ -305,11 +305,10 @@ class CourseViewSet(EventScopeViewSet):
         return super().get_queryset(request).with_next_session().with_page_flag()
 
     def after_save(self, course, user):
-        """Unassign former trainers, and open a charter amendment if the signed programme has changed."""
-        unassign_former_trainers(course)
+        """Follow the tickets and the team, and open an amendment if the signed programme has changed."""
         apply_ticket_types(course)
         create_sections(course, user)
-        update_charter(course=course, user=user)
+        follow_team(course=course, user=user)
         return course
 
 

@@ -255,8 +255,8 @@ class EditEventView(EventFormView):
     def perform(self, data: dict[str, Any]) -> Course:
         asks_funding = self.asks_funding
         notify = data.get("notify", False)
+        self.save_terms(self.object)  # First, because a change of speakers rewrites the workshops.
         course = publishing.update_course_with_session(notify=notify, **self.get_event_values())
-        self.save_terms(course)
         self.warn_of_rows_outside_hours(course)
         if asks_funding:
             self.publish(course, data)

@@ -136,7 +136,7 @@ SESSION_FORM_PANELS = [
         ],
         heading="Lieu",
         help_text="Si un créneau a lieu ailleurs, indiquez son lieu dans « Créneaux ». Un changement de "
-        "date, de lieu ou de lien est annoncé aux inscrits par e-mail, un quart d’heure après.",
+        "date, de lieu ou de lien est annoncé par e-mail un quart d’heure après, aux intervenants aussi.",
     ),
     MultiFieldPanel(
         [

@@ -1,4 +1,4 @@
-"""The back-office list, detail page and actions of sessions (« Sessions »)."""
+"""The back-office list, detail page and actions of sessions (« Sessions »)."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any, TypeVar
@@ -31,8 +31,9 @@ from cms.backoffice.views.inspection import (
 )
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.views.tables import RecordTable
-from cms.core.french import format_count, format_hours, french_date, french_time
+from cms.core.french import euros, format_count, format_hours, french_date, french_time
 from training.billing.backoffice.detail_sections import PricePart, SalesPart
+from training.billing.credit_preview import plan_credits
 from training.catalogue import services
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.availability import get_status, get_statuses
@@ -66,7 +67,10 @@ from training.catalogue.timetable import format_towns
 from training.charter.backoffice.course_part import CharterPart
 from training.registration.backoffice.detail_parts import RegistrationsPart
 from training.registration.backoffice.materials import MaterialsPart, MaterialsView
-from training.registration.backoffice.notification_recipients import describe_notified_registrants
+from training.registration.backoffice.notification_recipients import (
+    describe_notified_registrants,
+    describe_notified_speakers,
+)
 from training.registration.backoffice.orders import OrdersPart
 from training.registration.backoffice.participants_part import ParticipantsPart
 
@@ -136,8 +140,23 @@ class CancelSessionView(TransitionView):
         return [
             "La session reste visible, avec la mention « Annulée » et le motif.",
             describe_notified_registrants(self.object.registrations),
+            *describe_notified_speakers(self.object),
+            *self.describe_money(),
             "Elle apparaîtra comme annulée dans les agendas abonnés à leur prochaine mise à jour.",
         ]
+
+    def describe_money(self) -> list[str]:
+        registrations = self.object.registrations.all()
+        sentences = []
+        if registrations.filter(Q(order__isnull=False) | Q(fee__price__gt=0)).exists():
+            sentences.append("Qui a passé commande, ou reçu un document comme payeur, est prévenu aussi.")
+        planned = plan_credits(registrations)
+        sentences += map(str, planned)
+        if len(planned) > 1:
+            credited = euros(sum(credit.amount for credit in planned))
+            refunded = euros(sum(credit.refund for credit in planned))
+            sentences.append(f"En tout : {credited} d’avoirs, dont {refunded} à rembourser.")
+        return sentences
 
 
 SESSION_ACTION_VIEWS = (RepeatSessionView, CancelSessionView)
@@ -420,7 +439,7 @@ class SessionIndexView(RecordIndexView):
 
 
 def format_session_towns(session: CourseSession) -> str:
-    """List the towns of a session, as in « Albi, Rodez », falling back on its modality."""
+    """List the towns of a session, as in « Albi, Rodez », falling back on its modality."""
     return format_towns(session.sittings) or session.city or session.get_modality_display()
 
 

@@ -45,7 +45,7 @@ class CourseSession(Venue, QuickClusterableModel):
     modality = models.CharField(
         "modalité", max_length=10, choices=Venue.Modality, default=Venue.Modality.ON_SITE
     )
-    capacity = models.PositiveSmallIntegerField("places", null=True, blank=True, help_text="Vide : illimité.")
+    capacity = models.PositiveSmallIntegerField("places", null=True, blank=True, help_text="Vide : illimité.")
     external_seats_taken = models.PositiveSmallIntegerField(
         "places réservées hors du site",
         default=0,
@@ -79,6 +79,10 @@ class CourseSession(Venue, QuickClusterableModel):
     is_replay_public = models.BooleanField("replay public", default=False, editable=False)
     cancelled_on = models.DateField("annulée le", null=True, blank=True, editable=False)
     cancellation_reason = models.CharField("raison", max_length=200, blank=True, editable=False)
+    #: What each member of the team last heard, by trainer ID. See registration/services/speaker_notices.py.
+    announced_to_speakers = models.JSONField(
+        "session annoncée aux intervenants", default=dict, editable=False
+    )
 
     starts_at = models.DateTimeField("début", null=True, editable=False)
     ends_at = models.DateTimeField("fin", null=True, editable=False)
@@ -122,7 +126,7 @@ class CourseSession(Venue, QuickClusterableModel):
 
     @property
     def when(self) -> str:
-        """The dates in French: « le 12/03/2027 », « du 12/03/2027 au 14/03/2027 » or « date à fixer »."""
+        """The dates in French: « le 12/03/2027 », « du 12/03/2027 au 14/03/2027 » or « date à fixer »."""
         if self.starts_at is None:
             return "date à fixer"
         first = timezone.localdate(self.starts_at)

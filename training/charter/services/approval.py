@@ -52,7 +52,7 @@ from training.charter.services.turns import (
 )
 from training.charter.services.years import is_premature
 from training.charter.version_changes import describe_version_changes
-from training.registration.services import notifications
+from training.registration.services import notifications, speaker_notices
 
 #: A second sending to the same signer within this time is taken for a double click.
 RESEND_DELAY = timedelta(seconds=10)
@@ -392,6 +392,7 @@ def publish(*, charter: FundingCharter, notify: bool = False, user: User | None 
         apply_charter_action(previous, closing_action, user=user, closed_at=timezone.now())
     published = apply_charter_action(charter, CharterAction.PUBLISH, user=user, published_at=timezone.now())
     publish_sections(charter.course)
+    speaker_notices.note_first_team(charter.course)
     if previous and (
         changes := describe_programme_changes(previous.signed_content, published.signed_content)
     ):

@@ -156,6 +156,19 @@ def request_missing_declarations(
     return DeclarationRequests(sent=requested, without_email=without_email)
 
 
+def request_newcomers_declarations(charter: FundingCharter, user: User | None) -> None:
+    """Ask those who have just joined a published course for the declaration that its page says is awaited."""
+    signed = ProgrammeInterest.objects.filter(
+        charter__course=charter.course_id, charter__state=CharterState.PUBLISHED
+    )
+    if not signed.exists():
+        return
+    newcomers = get_charter_interests(charter).exclude(person__in=signed.values("person"))
+    for interest in newcomers.filter(asked_at=None):
+        if interest.person.preferred_email and not has_valid_declaration(interest):
+            request_declaration(interest=interest, user=user)
+
+
 @transaction.atomic
 def answer_by_link(
     *, interest: ProgrammeInterest, nothing_to_declare: bool, links: Iterable[Mapping[str, Any]] = ()

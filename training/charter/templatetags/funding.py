@@ -7,10 +7,10 @@ from django import template
 from cms.site.pages.sections.site_sections import get_section_page
 from training.charter import documents
 from training.charter import register as funding_register
+from training.charter.announced_team import get_announced_team
 from training.charter.companies import find_unreviewed_companies, get_named_companies
 from training.charter.models import FundingRegisterPage
 from training.charter.pending_updates import get_pending_update
-from training.charter.services.content import get_published_team
 
 register = template.Library()
 
@@ -19,7 +19,7 @@ register.filter("percent", documents.format_percent)
 register.filter("tie", documents.format_interest)
 register.filter("line_amount", documents.format_line_amount)
 register.filter("budget_change", documents.format_budget_change)
-register.simple_tag(get_published_team, name="published_team")
+register.simple_tag(get_announced_team, name="announced_team")
 register.simple_tag(get_pending_update, name="pending_update")
 
 

@@ -30,6 +30,7 @@ from training.registration.services.changes import get_unnotified_changes
 from training.registration.services.feedback import QUESTIONS_BY_STAGE, Stage, get_feedback_summary
 from training.registration.services.registering import OPEN_TO_STAFF_ONLY
 from training.registration.services.seats import is_online
+from training.registration.services.speaker_notices import get_unnotified_speakers
 from training.registration.services.speakers import get_unregistered_speakers
 
 #: The maximum number of people named in a notice.
@@ -80,6 +81,19 @@ class RegistrationsPart(DetailPart):
         notices = []
         if self.can_change and self.states and (stale := len(get_unnotified_changes(self.record))):
             notices.append(self.get_changes_notice(stale))
+        if self.can_change and (speakers := get_unnotified_speakers(self.record)):
+            names = ", ".join(
+                person.formal_name
+                if person.preferred_email
+                else f"{person.formal_name} (sans adresse e-mail)"
+                for person in speakers
+            )
+            notices.append(
+                Notice(
+                    f"Intervenants à prévenir d’un changement : {names}. L’e-mail partira 15 à 20 minutes après "
+                    "la dernière modification."
+                )
+            )
         called = self.record.registrations.exclude(offered_to_all_at=None).count() if self.states else 0
         if called:
             notices.append(
@@ -117,7 +131,7 @@ class RegistrationsPart(DetailPart):
         return notices
 
     def get_likely_doubles(self) -> list[str]:
-        """Return « Anne Martin et Anne Martins » for each pair of open registrations with similar names."""
+        """Return « Anne Martin et Anne Martins » for each pair of open registrations with similar names."""
         rows = [row for row in self.rows if row.state in State.upcoming()]
         names = [f"{row.person__first_name} {row.person__last_name}".strip() for row in rows]
         pairs = find_similar_names([row.person__name_key or "" for row in rows])

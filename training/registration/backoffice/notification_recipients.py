@@ -8,13 +8,16 @@ from django import forms
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from cms.core.french import format_list
 from cms.mail.counts import describe_planned_emails
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
+from training.registration.services.attendance_sheet_link import get_session_trainers
 from training.registration.services.notifications import needs_phone_call
+from training.registration.services.speaker_notices import is_announced
 
 if TYPE_CHECKING:
-    from training.catalogue.models import Course
+    from training.catalogue.models import Course, CourseSession
     from training.registration.querysets import RegistrationQuerySet
 
 PROGRAMME_ADVICE = (
@@ -33,8 +36,25 @@ def describe_notified_registrants(registrations: QuerySet[Registration]) -> str:
     return f"{describe_planned_emails(number)} aux personnes inscrites ou en attente."
 
 
+def describe_notified_speakers(session: CourseSession) -> list[str]:
+    """Return the French sentences that say which speakers are e-mailed, and which ones staff must tell."""
+    speakers = sorted(get_session_trainers(session), key=str)
+    speakers = [person for person in speakers if not person.has_departed()]
+    if session.has_ended():
+        return []
+    is_sent = is_announced(session)
+    emailed = [person.formal_name for person in speakers if is_sent and person.preferred_email]
+    others = [person.formal_name for person in speakers if not (is_sent and person.preferred_email)]
+    sentences = []
+    if emailed:
+        sentences.append(f"Intervenants prévenus par e-mail : {format_list(emailed)}.")
+    if others:
+        sentences.append(f"Intervenants à prévenir vous-même : {format_list(others)}.")
+    return sentences
+
+
 def add_notify_field(form: forms.BaseForm, course: Course, advice: str = PROGRAMME_ADVICE) -> forms.BaseForm:
-    """Add the unticked box « Prévenir les inscrits » to a form, if the course has upcoming registrations."""
+    """Add the unticked box « Prévenir les inscrits » to a form, if the course has upcoming registrations."""
     registrations = Registration.objects.filter(
         state__in=State.upcoming(),
         session__course=course,

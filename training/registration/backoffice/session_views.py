@@ -14,6 +14,7 @@ from training.registration.question_fields import QuestionAndPayerFields
 from training.registration.services import changes, speakers
 from training.registration.services.notifications import needs_phone_call
 from training.registration.services.registering import register_by_staff
+from training.registration.services.speaker_notices import get_unnotified_speakers
 
 
 class CourseSessionMixin:
@@ -129,9 +130,16 @@ class NotifyChangesView(CourseSessionActionView):
         return [
             f"{describe_planned_emails(len(changed))}, avec la nouvelle invitation pour l’agenda.",
             *news,
+            *self.describe_speakers(),
             "Si les dates ou le lieu changent, les auteurs de commandes et les payeurs qui ont reçu un "
             "document sont aussi prévenus.",
         ]
+
+    def describe_speakers(self) -> list[str]:
+        names = [
+            person.formal_name for person in get_unnotified_speakers(self.session) if person.preferred_email
+        ]
+        return [f"Intervenants prévenus aussi : {format_list(names)}."] if names else []
 
     def perform(self, data):
         changes.notify_session_changes_later.enqueue(self.session.pk)

@@ -40,6 +40,7 @@ class RegistrationTransition(TextChoices):
     PLACE = "place", "Attribuer une place"
     CANCEL = "cancel", "Annuler l’inscription"
     REPLACE = "replace", "Remplacer par un collègue"
+    REINSTATE = "reinstate", "Inscription rétablie"
     ATTEND = "attend", "Présence constatée"
     MISS = "miss", "Absence constatée"
     MERGE = "merge", "Inscription en double annulée"
@@ -56,6 +57,7 @@ REGISTRATION_TRANSITIONS = {
     RegistrationTransition.PLACE: (frozenset({State.WAITING, State.OFFERED}), frozenset({State.CONFIRMED})),
     RegistrationTransition.CANCEL: (State.upcoming(), frozenset({State.CANCELLED})),
     RegistrationTransition.REPLACE: (frozenset({State.CONFIRMED}), frozenset({State.CANCELLED})),
+    RegistrationTransition.REINSTATE: (frozenset({State.CANCELLED}), State.upcoming() - {State.OFFERED}),
     # These two follow from the attendance marks once the session is over. A correction switches between them.
     RegistrationTransition.ATTEND: (frozenset({State.CONFIRMED, State.ABSENT}), frozenset({State.ATTENDED})),
     RegistrationTransition.MISS: (frozenset({State.CONFIRMED, State.ATTENDED}), frozenset({State.ABSENT})),

@@ -28,6 +28,7 @@ from training.registration.services.order_notifications import (
     send_order_summary,
 )
 from training.registration.services.registering import add_to_order_documents, check_session_not_started
+from training.registration.services.speaker_notices import notify_speakers_of_cancellation
 from training.registration.services.transitions import (
     apply_transition,
     check_transition_allowed,
@@ -254,7 +255,7 @@ def cancel_all(session: CourseSession, user: User | None = None) -> int:
 
     Nothing stays owed, not even by those who had cancelled late.
     """
-    notify_payers_and_orderers(session=session)
+    notify_speakers_of_cancellation(session, told=notify_payers_and_orderers(session=session))
     credit_seats(session.registrations.all(), "Session annulée", user)
     Fee.objects.filter(registration__session=session).update(is_cancelled_late=False)
     registrations = list(session.registrations.filter(state__in=State.upcoming()).order_by("pk"))

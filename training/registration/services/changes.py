@@ -33,6 +33,7 @@ from training.registration.services.notifications import (
     send_registration_email,
 )
 from training.registration.services.order_notifications import notify_payers_and_orderers
+from training.registration.services.speaker_notices import notify_speakers_of_changes
 from training.registration.services.transitions import lock_and_reload
 
 if TYPE_CHECKING:
@@ -107,12 +108,13 @@ def _without_video_link(snapshot: dict) -> dict:
 
 
 def notify_session_changes(*, session: CourseSession, automatic: bool = False) -> int:
-    """E-mail the changes to the participants, payers and orderers not yet notified, and count the e-mails."""
+    """E-mail the changes to the participants, payers, orderers and speakers, and count the e-mails."""
     count = 0
     for registration in pace(get_unnotified_changes(session, automatic=automatic)):
         if _notify_participant(registration):
             count += 1
-    return count + notify_payers_and_orderers(session=session)
+    told = notify_payers_and_orderers(session=session)
+    return count + len(told) + notify_speakers_of_changes(session=session, told=told)
 
 
 @resumable
@@ -185,7 +187,12 @@ def notify_all_session_changes(now: datetime | None = None) -> int:
     """Notify the changes of the unfinished sessions not edited recently and return the number of e-mails."""
     now = now or timezone.now()
     upcoming = CourseSession.objects.not_cancelled().filter(Q(ends_at__gt=now) | Q(starts_at=None))
-    sessions = upcoming.filter(registrations__state__in=State.upcoming()).distinct().select_related("course")
+    is_awaited = (
+        Q(registrations__state__in=State.upcoming())
+        | Q(registrations__fee__is_cancelled_late=True)
+        | ~Q(announced_to_speakers={})
+    )
+    sessions = upcoming.filter(is_awaited).distinct().select_related("course")
     count = 0
     for session in sessions:
         last_edited_at = max(session.updated_at, session.course.updated_at)

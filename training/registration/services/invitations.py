@@ -4,13 +4,14 @@ Outlook acts on one event per e-mail. The e-mails about the registration carry t
 has a short e-mail of its own, sent only when that day is new, changed or cancelled.
 """
 
+from dataclasses import replace
 from datetime import datetime
 
 from django.utils import timezone
 
 from cms.core.french import french_date
 from cms.mail.calendar import CalendarEvent, ParticipationStatus
-from cms.mail.invitations import Invitation, get_network_organiser, is_up_to_date
+from cms.mail.invitations import Invitation, get_announced_times, get_network_organiser, is_up_to_date
 from cms.mail.services import queue_email
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
@@ -79,7 +80,15 @@ def _get_removed_events(registration: Registration, snapshot: dict) -> list[Cale
     ]
 
 
-def get_invitations(registration: Registration, previous_snapshot: dict | None = None) -> list[Invitation]:
+def _as_last_heard(event: CalendarEvent, address: str) -> CalendarEvent:
+    """Give a cancelled event the hours that a mailbox knows, which are not the latest after a move."""
+    times = get_announced_times(event.uid, address) if event.cancelled and address else None
+    return replace(event, starts_at=times[0], ends_at=times[1]) if times else event
+
+
+def get_invitations(
+    registration: Registration, previous_snapshot: dict | None = None, *, address: str = ""
+) -> list[Invitation]:
     """Return the meeting requests of a registration. They ask for no answer: the person has signed up."""
     if registration.state == State.CANCELLED and registration.convened_at is None:
         return []  # The person was never told of a seat, so their calendar has nothing to remove.
@@ -89,7 +98,7 @@ def get_invitations(registration: Registration, previous_snapshot: dict | None =
     organiser = get_network_organiser(registration.session.course.contact_email)
     return [
         Invitation(
-            event=event,
+            event=_as_last_heard(event, address),
             organiser=organiser,
             attendee_name=str(registration.person),
             status=ParticipationStatus.ACCEPTED,

@@ -28,8 +28,9 @@ from training.billing.models import Fee
 from training.catalogue.availability import get_statuses
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.rules import SessionStatus
-from training.catalogue.timetable import get_common_place
+from training.catalogue.timetable import Timetable, get_common_place
 from training.registration.models import Option, Registration, SignUpRequest
+from training.registration.rules.changes import format_session_days
 from training.registration.rules.deadlines import compute_cancellation_deadline, has_missed_too_many_offers
 from training.registration.rules.lifecycle import State
 from training.registration.services import seats
@@ -44,12 +45,12 @@ if TYPE_CHECKING:
 
 #: The states that have an e-mail template of the same name in training/registration/emails/.
 NOTIFIED_STATES = State.upcoming() | State.withdrawn()
-#: The e-mails that confirm the seat, place and dates. The first one sent counts as the « convocation ».
+#: The e-mails that confirm the seat, place and dates. The first one sent counts as the « convocation ».
 CONVOCATION_TEMPLATES = (State.CONFIRMED, "reminder")
 #: The e-mails that carry the entry code. A change of ticket may bring somebody to the door.
 TEMPLATES_WITH_ENTRY_CODE = (*CONVOCATION_TEMPLATES, "changed")
 #: The e-mails that announce a new seat, a lost one or a change. The other days are sent only with these.
-TEMPLATES_WITH_DAYS = (State.CONFIRMED, State.CANCELLED, "moved")
+TEMPLATES_WITH_DAYS = (State.CONFIRMED, State.CANCELLED, "moved", "speaker_left")
 #: A notification that is still unsent this long after the change is sent by the scheduled job.
 NOTIFICATION_RETRY_DELAY = timedelta(minutes=2)
 
@@ -171,7 +172,7 @@ def send_registration_email(
     is_unverified = email.is_unverified_third_party and not confirmed.filter(email=email.address).exists()
     if template in CONVOCATION_TEMPLATES:
         Registration.objects.filter(pk=registration.pk, convened_at=None).update(convened_at=timezone.now())
-    invitations = get_invitations(registration, previous_snapshot)
+    invitations = get_invitations(registration, previous_snapshot, address=email.address)
     kind = f"registration.{template}"
     # The days share the limit of the e-mail that they go with, so that a long course arrives whole.
     is_withheld = is_unverified and has_reached_daily_limit(kind, email.address)
@@ -181,18 +182,36 @@ def send_registration_email(
     if template in TEMPLATES_WITH_ENTRY_CODE and registration.has_entry_code:
         image = qr_code_png(get_badge_url(registration))
         attachments = [*attachments, AttachmentFile("code-d-entree.png", "image/png", image)]
+    context = get_registration_email_context(registration, email.address)
+    if previous_snapshot and template != "moved":
+        context |= _get_heard_context(registration, previous_snapshot)
     return queue_email(
         kind=kind,
         to=email.address,
         has_unverified_recipient=is_unverified,
         template=f"training/registration/emails/{template}.html",
-        context=get_registration_email_context(registration, email.address) | extra_context,
+        context=context | extra_context,
         recipient=person,
         attachments=attachments,
         invitation=invitations[0] if invitations else None,
         key=f"registration:{registration.pk}:{template}:{key_suffix}",
         reply_to=session.course.contact_email,
     )
+
+
+def _get_heard_context(registration: Registration, heard: dict) -> dict[str, object]:
+    """Return what an e-mail says to somebody who has yet to hear that the session has other dates.
+
+    The end of a registration names the dates that they know. Any other e-mail gives both.
+    """
+    if "half_days" not in heard:
+        return {}
+    days = format_session_days(heard["half_days"])
+    if days == format_session_days(get_session_snapshot(registration.session)["half_days"]):
+        return {}
+    if registration.state in State.withdrawn():
+        return {"timetable": Timetable([days], heard.get("where", ""))}
+    return {"former_days": days}
 
 
 def get_registration_email_context(registration: Registration, sent_to: str = "") -> dict[str, object]:
@@ -286,12 +305,15 @@ def apply_programme_changes(
         with transaction.atomic():
             seats.lock_session(registration.session_id)
             Registration.objects.filter(pk=registration.pk).update(can_cancel_freely=True)
-            if notify:
+            # A speaker who joined or left has been told so in other words.
+            own_name = f"{registration.person.formal_name} " if registration.person else None
+            own_news = [sentence for sentence in news if not (own_name and sentence.startswith(own_name))]
+            if notify and own_news:
                 send_registration_email(
                     registration,
                     "programme",
                     f"{timezone.now():%Y%m%d%H%M%S}",
-                    news=news,
+                    news=own_news,
                     is_funding_only=is_funding_only,
                 )
 

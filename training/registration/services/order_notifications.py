@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
+from django.utils import timezone
 
 from association.finance.recipients import get_invoice_recipient
 from association.people.models import Person
@@ -27,23 +28,27 @@ if TYPE_CHECKING:
 
 
 @transaction.atomic
-def notify_payers_and_orderers(*, session: CourseSession) -> int:
-    """Call notify_payers(), then notify the authors of orders whom it left out. Return the number of e-mails.
+def notify_payers_and_orderers(*, session: CourseSession) -> set[str]:
+    """Call notify_payers(), then notify the authors of orders whom it left out. Return the addresses told.
 
     Call it before cancelling the registrations.
     """
-    notified = notify_payers(session=session)
+    told = {address.lower() for address in notify_payers(session=session)}
     upcoming = session.registrations.upcoming()
     details = {} if session.cancelled_on else get_session_details(session)
-    stale = SignUpRequest.objects.filter(pk__in=upcoming.values("order")).exclude(announced_session=details)
+    # The author of an order also counts on a seat that stays owed, and on a claim, which reads as a seat.
+    lines = session.registrations.filter(
+        Q(pk__in=upcoming)
+        | Q(pk__in=session.registrations.awaiting_answer())
+        | Q(fee__is_cancelled_late=True, session__ends_at__gt=timezone.now())
+    )
+    stale = SignUpRequest.objects.filter(pk__in=lines.values("order")).exclude(announced_session=details)
     orders = {order.email: order for order in stale.select_for_update()}
     stale.update(announced_session=details)
-    addresses = orders.keys() - {address.lower() for address in notified}
-    count = len(notified)
-    for address in addresses:
+    for address in orders.keys() - told:
         if _notify_orderer(orders[address], upcoming):
-            count += 1
-    return count
+            told.add(address)
+    return told
 
 
 def send_order_summary(order: SignUpRequest, news: str = "") -> None:

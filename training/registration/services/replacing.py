@@ -120,7 +120,7 @@ def replace_by_staff(
     person: Person,
     slot: SessionSlot | None = None,
     notify: bool = True,
-    user: User,
+    user: User | None,
 ) -> Registration:
     """Call replace(), and issue again the documents that name the former holder.
 

@@ -78,6 +78,20 @@ def get_offer_mode(session: CourseSession, now: datetime | None = None) -> Offer
     return OfferMode.FIRST if get_offer_deadline(session, now) else OfferMode.ALL
 
 
+def get_next_served(leaving: Registration) -> list[Registration]:
+    """Return the waiting people who would be offered the seat of a registration if it ended now."""
+    session = leaving.session
+    mode = get_offer_mode(session) if leaving.holds_seat else OfferMode.NOBODY
+    if mode == OfferMode.NOBODY:
+        return []
+    rows = [row for row in seats.get_active_registration_rows(session) if row.pk != leaving.pk]
+    free = seats.count_free_seats(session, rows)
+    waiting = get_waiting_registrations(session).select_related("person")
+    if mode == OfferMode.ALL:
+        return [row for row in waiting.filter(offered_to_all_at=None) if free.has_room(row.ticket_type_id)]
+    return [row for row in waiting if free.take_if_free(row.ticket_type_id)]
+
+
 def offer_free_seats(session: CourseSession, now: datetime | None = None, user: User | None = None) -> None:
     """Offer the free seats of a locked session to its waiting list.
 

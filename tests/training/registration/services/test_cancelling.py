@@ -176,7 +176,11 @@ def test_cancelled_session_ends_its_registrations_and_nothing_stays_owed(event):
         assert cancelling.cancel_all(update(event, cancelled_on=today(), cancellation_reason="Grève")) == 1
     assert (reload(waiting).cancellation_reason, list_live_invoices()) == ("session", [])
     assert Fee.objects.get(is_cancelled_late=True).registration == other
-    assert effects.emails == [*sent("cancelled", "Costes"), ("registration.order_changed", OFFICE)]
+    assert effects.emails == [
+        *sent("cancelled", "Costes"),
+        ("registration.order_changed", OFFICE),
+        ("registration.speaker", "intervenante@exemple.invalid"),
+    ]
     assert all("Grève" in message.text for message in effects.messages)
 
 

@@ -30,6 +30,12 @@ from training.registration.services.notifications import add_agreed_price, get_s
 SECOND = timedelta(seconds=1)
 
 
+@pytest.fixture(autouse=True)
+def _without_speaker(lesson):
+    """Speakers have their own tests, in test_speaker_notices.py."""
+    lesson.course.team.all().delete()
+
+
 def create_told_seat(session, name, state="confirmed", **fields):
     """Store a registration whose holder knows the session as it is."""
     price = Decimal(100 if "fee" in fields else 0)

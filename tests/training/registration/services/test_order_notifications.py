@@ -40,7 +40,7 @@ def test_author_is_told_once_of_a_move_unless_told_as_a_payer_or_a_participant(e
     announce_to_orders(event)
     session = update(event, city="Rodez")
     with record_effects() as effects:
-        assert [notify_payers_and_orderers(session=session) for _ in range(2)] == [2, 0]
+        assert [len(notify_payers_and_orderers(session=session)) for _ in range(2)] == [2, 0]
     assert effects.emails == [
         ("billing.session_changed", "payeur@chu.invalid"),
         ("registration.order_changed", OFFICE),
