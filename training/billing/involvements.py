@@ -5,12 +5,14 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, EventKind
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from cms.backoffice.display import link_to_record, status_tag
 from cms.core.dated import today
 from cms.core.french import euros, french_date
 from training.billing.models import BillingDocument, InvoicedSeat
+from training.billing.outcomes import KeepOffer
 from training.billing.tones import get_status_tone
 
 
@@ -26,6 +28,8 @@ class QuotesAndAgreements(Involvement[BillingDocument]):
     start = "issued_on"
     position = 60
     related = ("session__course", "organisation")
+    outcomes = dict.fromkeys((EventKind.LEAVING, EventKind.ABSORPTION), (KeepOffer(),))
+    unaffected_by = ALL_EVENTS - {EventKind.LEAVING, EventKind.ABSORPTION}
 
     def get_current_filter(self) -> Q:
         """Select what `BillingDocument.awaits_agreement()` accepts, until the session is over."""
@@ -53,6 +57,7 @@ class PaidSeats(Involvement[InvoicedSeat]):
     organisation = ("employer",)
     position = 55
     related = ("registration__session__course",)
+    unaffected_by = ALL_EVENTS
 
     def describe(self, row: InvoicedSeat, reading: Reading) -> Sentence:
         return Sentence(format_html("Place facturée : {}", link_to_record(row.registration.session)))

@@ -10,6 +10,8 @@ from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.text import capfirst
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind
+from association.involvements.outcomes import TransferField
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from cms.backoffice.display import link_to_record, status_tag
@@ -22,6 +24,14 @@ from training.catalogue.models import (
     Trainer,
     TrainingNeed,
     TrainingProvider,
+)
+from training.catalogue.outcomes import (
+    CheckQualifications,
+    KeepProvider,
+    KeepTalk,
+    PassTalk,
+    RetireTrainer,
+    WithdrawTalk,
 )
 from training.catalogue.tones import get_need_tone
 
@@ -41,6 +51,11 @@ class Talks(Involvement[CourseSession]):
     line = Line.OPEN
     position = 59
     related = ("course",)
+    outcomes = {
+        EventKind.RETIREMENT: (WithdrawTalk(), PassTalk(), KeepTalk()),
+        EventKind.DEATH: (WithdrawTalk(), PassTalk()),
+    }
+    unaffected_by = ALL_EVENTS - DEPARTURES
 
     def get_rows(self) -> QuerySet[CourseSession]:
         return CourseSession.objects.not_cancelled()
@@ -57,6 +72,9 @@ class Talks(Involvement[CourseSession]):
 
     def get_current_filter(self) -> Q:
         return Q(ends_at__gt=timezone.now())
+
+    def get_held_filter(self, change: Change) -> Q:
+        return self.get_current_filter() & Q(ends_at__date__gte=change.on)
 
     def describe(self, row: CourseSession, reading: Reading) -> Sentence:
         text = format_html("Intervention dans « {} »", link_to_record(row, str(row.course)))
@@ -76,6 +94,11 @@ class Trainers(Involvement[Trainer]):
     person = ("person",)
     position = 70
     prefetched = ("courses__course",)
+    outcomes = {
+        **dict.fromkeys(MOVES | {EventKind.FUNCTION}, (CheckQualifications(),)),
+        **dict.fromkeys(DEPARTURES, (RetireTrainer(),)),
+    }
+    unaffected_by = ALL_EVENTS - MOVES - DEPARTURES - {EventKind.FUNCTION}
 
     def get_current_filter(self) -> Q:
         return Q(in_use=True)
@@ -100,6 +123,8 @@ class Providers(Involvement[TrainingProvider]):
     organisation = ("organisation",)
     position = 70
     related = ("organisation",)
+    outcomes = dict.fromkeys((EventKind.RENAMING, EventKind.ABSORPTION), (KeepProvider(),))
+    unaffected_by = ALL_EVENTS - {EventKind.RENAMING, EventKind.ABSORPTION}
 
     def get_current_filter(self) -> Q:
         return Q(organisation__isnull=False)
@@ -122,6 +147,8 @@ class Needs(Involvement[TrainingNeed]):
     start = "received_on"
     position = 65
     related = ("person", "organisation")
+    outcomes = {EventKind.ABSORPTION: (TransferField("organisation"),)}
+    unaffected_by = ALL_EVENTS - {EventKind.ABSORPTION}
 
     def get_current_filter(self) -> Q:
         return Q(state__in=(TrainingNeed.State.NEW, TrainingNeed.State.PLANNED))

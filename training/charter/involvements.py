@@ -3,10 +3,12 @@
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, EventKind
 from association.involvements.registry import Involvement, Reading, Sentence, Topic, register
 from association.organisations.models import Organisation
 from cms.backoffice.display import link_to_record
 from training.charter.models import Funder, ProgrammeInterest
+from training.charter.outcomes import KeepFunder
 
 
 @register
@@ -21,6 +23,7 @@ class DeclaredInterests(Involvement[ProgrammeInterest]):
     person = ("person",)
     start = "answered_at"
     related = ("charter__course",)
+    unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[ProgrammeInterest]:
         """Each version of a funding file copies the answers of the one before. Keep the last copy."""
@@ -47,6 +50,8 @@ class Funders(Involvement[Funder]):
     organisation = ("organisation",)
     includes_sites = False
     position = 75
+    outcomes = dict.fromkeys((EventKind.RENAMING, EventKind.ABSORPTION), (KeepFunder(),))
+    unaffected_by = ALL_EVENTS - {EventKind.RENAMING, EventKind.ABSORPTION}
 
     def get_rows(self) -> QuerySet[Funder]:
         entities = Organisation.objects.filter(siret__startswith=OuterRef("siren"), parent=None).order_by(

@@ -6,11 +6,13 @@ from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from cms.backoffice.display import link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from training.quality.models import Complaint, PartnerOpinion
+from training.quality.outcomes import KeepComplaint
 from training.quality.tones import get_complaint_tone
 
 
@@ -27,6 +29,8 @@ class Complaints(Involvement[Complaint]):
     line = Line.OPEN
     position = 20
     related = ("person", "organisation")
+    outcomes = dict.fromkeys(DEPARTURES | {EventKind.LEAVING, EventKind.ABSORPTION}, (KeepComplaint(),))
+    unaffected_by = ALL_EVENTS - DEPARTURES - {EventKind.LEAVING, EventKind.ABSORPTION}
 
     def get_current_filter(self) -> Q:
         return Q(answered_on=None)
@@ -57,6 +61,7 @@ class Opinions(Involvement[PartnerOpinion]):
     organisation = ("organisation",)
     start = "answered_on"
     related = ("session__course", "organisation")
+    unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[PartnerOpinion]:
         return PartnerOpinion.objects.filter(answered_on__isnull=False)

@@ -14,6 +14,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties, join_parts
 from association.involvements.year import Year, YearFacts
@@ -23,6 +24,16 @@ from cms.core.french import format_count
 from training.catalogue.event_access import MANAGE_EVENTS, filter_allowed
 from training.catalogue.models import Course
 from training.registration.models import AttendanceMark, Certificate, Registration
+from training.registration.outcomes import (
+    CancelSeat,
+    KeepMembersPrice,
+    KeepSeat,
+    KeepSeatAndPayer,
+    KeepSeatOfAbsorbed,
+    PassSeat,
+    PassSeatToAbsorber,
+    WithdrawSeat,
+)
 from training.registration.rules.lifecycle import State
 from training.registration.tones import get_state_tone
 
@@ -48,6 +59,11 @@ class BaseRegistrations(Involvement[Registration]):
 
     def get_current_filter(self) -> Q:
         is_ahead = Q(session__ends_at=None) | Q(session__ends_at__gt=timezone.now())
+        return is_ahead & Q(state__in=State.upcoming())
+
+    def get_held_filter(self, change: Change) -> Q:
+        """A session that ended since the day of an event entered late is held until attendance is closed."""
+        is_ahead = Q(session__ends_at=None) | Q(session__ends_at__date__gte=change.on)
         return is_ahead & Q(state__in=State.upcoming())
 
     def prepare(self, rows: QuerySet[Registration], reading: Reading) -> QuerySet[Registration]:
@@ -77,6 +93,11 @@ class Registrations(BaseRegistrations):
     start = "happened_at"
     line = Line.OPEN
     position = 60
+    outcomes = {
+        **dict.fromkeys(MOVES, (KeepSeat(), KeepSeatAndPayer(), CancelSeat(), PassSeat())),
+        **dict.fromkeys(DEPARTURES, (WithdrawSeat(), PassSeat())),
+    }
+    unaffected_by = ALL_EVENTS - MOVES - DEPARTURES
 
     def get_rows(self) -> QuerySet[Registration]:
         took_place = When(
@@ -99,11 +120,16 @@ class StaffRegistrations(BaseRegistrations):
     code = "staff_registration"
     label = "Inscriptions à venir"
     organisation = ("organisation",)
+    outcomes = {
+        EventKind.LEAVING: (KeepMembersPrice(),),
+        EventKind.ABSORPTION: (PassSeatToAbsorber(), KeepSeatOfAbsorbed()),
+    }
+    unaffected_by = ALL_EVENTS - {EventKind.LEAVING, EventKind.ABSORPTION}
 
 
 @register
 class SessionsAttended(Involvement[AttendanceMark]):
-    """The rows are the marks in force that say « present ». A record shows the last one of each session."""
+    """The rows are the marks in force that say « present ». A record shows the last one of each session."""
 
     code = "training"
     label = "Formations et événements suivis"
@@ -114,6 +140,7 @@ class SessionsAttended(Involvement[AttendanceMark]):
     start = "slot__day"
     last_date_label = "Dernière formation"
     absence_label = "Aucune formation suivie"
+    unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[AttendanceMark]:
         corrections = AttendanceMark.objects.filter(
