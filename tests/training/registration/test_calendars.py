@@ -67,7 +67,7 @@ def test_second_day_moved_after_the_first_is_announced(session):
     last = session.slots.last()
     session.slots.filter(pk=last.pk).update(day=last.day + timedelta(days=7))
     advance_clock(update_session_dates(session).sittings[0].ends_at)
-    assert changes.notify_all_session_changes() == 1
+    assert changes.notify_all_session_changes() == 2  # The speaker is told too.
     assert get_starts() == get_session_starts()
 
 

@@ -52,7 +52,7 @@ def test_each_email_lists_days_and_venues(session):
     # The second day is removed, so its calendar event is cancelled.
     session.slots.last().delete()
     session = update_session_dates(session)
-    assert changes.notify_session_changes(session=session) == 1
+    assert changes.notify_session_changes(session=session) == 3  # With the two speakers.
     assert get_appointments() == [(first.starts_at, first.place)]
     assert not changes.get_unnotified_changes(session)
 

@@ -90,8 +90,8 @@ class RegistrationsPart(DetailPart):
             )
             notices.append(
                 Notice(
-                    f"Intervenants à prévenir d’un changement : {names}. L’e-mail partira 15 à 20 minutes après "
-                    "la dernière modification."
+                    f"Intervenants à prévenir d’un changement : {names}. L’e-mail partira 15 à 20 "
+                    "minutes après la dernière modification."
                 )
             )
         called = self.record.registrations.exclude(offered_to_all_at=None).count() if self.states else 0
