@@ -6,6 +6,7 @@ audit.register(
     {
         "finance.issue": "Émission",
         "finance.credit": "Avoir",
+        "finance.readdress": "Adresse des relances modifiée",
         "finance.resend": "Nouvel envoi",
         "finance.remind": "Relance",
         "finance.write_off": "Passage en perte",

@@ -13,9 +13,12 @@ from django.utils.html import format_html
 from association.finance.credits import sum_credit
 from association.finance.customer_accounts import Account, describe_account
 from association.finance.models import Invoice, Payment
+from association.finance.outcomes import KeepCredit, KeepOwed, ReaddressInvoice, WriteOffInvoice
 from association.finance.querysets import IS_OWED_BACK, WHOLE_LEDGER_PERMISSION, build_credit, build_is_unpaid
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import offer_transitions
+from association.organisations.involvements import BorneAddresses
 from association.people.models import User
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
@@ -23,6 +26,8 @@ from cms.core.dated import today
 from cms.core.french import ZERO_EUROS, euros, french_date
 
 VIEW_PERMISSION = "finance.view_invoice"
+#: The events after which a customer may no longer be there to pay, or to be refunded.
+CLOSING_EVENTS = frozenset({EventKind.DEATH, EventKind.LEAVING, EventKind.ABSORPTION})
 
 
 def describe_owed(account: Account, scope: str = "") -> str:
@@ -85,6 +90,8 @@ class Invoices(LedgerInvolvement[Invoice]):
     permissions = (VIEW_PERMISSION,)
     start = "issued_on"
     position = 10
+    outcomes = dict.fromkeys(CLOSING_EVENTS, (KeepOwed(), WriteOffInvoice()))
+    unaffected_by = ALL_EVENTS - CLOSING_EVENTS
 
     @cached_property
     def is_unpaid(self) -> Q:
@@ -132,6 +139,29 @@ class Invoices(LedgerInvolvement[Invoice]):
 
 
 @register
+class InvoiceAddresses(BorneAddresses[Invoice]):
+    """The unpaid invoices whose reminders go to a person's address, whoever their customer is."""
+
+    code = "invoice_address"
+    label = "Factures envoyées à son adresse"
+    model = Invoice
+    permissions = (VIEW_PERMISSION,)
+    topic = Topic.INVOICES
+    position = 15
+    outcomes = dict.fromkeys(MOVES | DEPARTURES | {EventKind.EMAIL}, (ReaddressInvoice(),))
+    unaffected_by = PERSON_EVENTS - outcomes.keys()
+
+    def filter_readable(self, rows: QuerySet[Invoice], user: User) -> QuerySet[Invoice]:
+        return rows.for_staff(user)  # type: ignore[attr-defined]
+
+    def get_held_filter(self, change: Change) -> Q:
+        return super().get_held_filter(change) & build_is_unpaid(Invoice)
+
+    def describe(self, row: Invoice, reading: Reading) -> Sentence:
+        return Sentence(format_html("{} : {}", link_to_record(row), row.customer_name), [row.email])
+
+
+@register
 class Payments(LedgerInvolvement[Payment]):
     """Payments and refunds. A credit is current, and so is a refund whose payment was cancelled since."""
 
@@ -141,6 +171,8 @@ class Payments(LedgerInvolvement[Payment]):
     permissions = (VIEW_PERMISSION, "finance.view_payment")
     start = "received_on"
     position = 20
+    outcomes = dict.fromkeys(CLOSING_EVENTS, (KeepCredit(),))
+    unaffected_by = ALL_EVENTS - CLOSING_EVENTS
 
     @cached_property
     def is_unsettled(self) -> Q:

@@ -104,3 +104,14 @@ def find_invoice_addresses(invoices: Sequence[Any]) -> list[tuple[str, Organisat
         )
         addresses.append((recipient.address if recipient else "", copied))
     return addresses
+
+
+def list_invoice_addresses(customer: Any) -> list[str]:
+    """Return each address to which an invoice or a credit note would be sent, copies included."""
+    customer = get_addressee(customer)
+    recipient = get_invoice_recipient(customer)
+    if recipient is None:
+        return []
+    copied = get_copied_organisation(customer)
+    copies = get_copy_addresses(copied, recipient.address, get_copy_role(copied)) if copied else []
+    return [recipient.address, *copies]

@@ -111,6 +111,10 @@ class Outcome[Row: Model]:
         """Return whether the outcome is offered. A row that has none is left as it is."""
         return True
 
+    def applies_at_once(self, row: Row, change: Change) -> bool:
+        """Return `is_dated`, unless it depends on the row whether a future event waits for its day."""
+        return self.is_dated
+
     def get_label(self, row: Row, change: Change) -> str:
         return self.label
 

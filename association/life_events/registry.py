@@ -33,6 +33,9 @@ class EventType:
     def check(self, record: Any) -> None:
         """Raise BusinessRuleError if this cannot happen to the record. The screen then does not offer it."""
 
+    def check_event(self, event: LifeEvent) -> None:
+        """Raise BusinessRuleError if the date or the values of an unsaved event do not suit its record."""
+
     def get_changes(self, event: LifeEvent) -> list[Change]:
         """Return what the event means for each record. It reads the event alone, so that it never varies."""
         change = Change(

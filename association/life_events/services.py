@@ -156,6 +156,7 @@ def check_event(event: LifeEvent) -> None:
     if not event_type.can_be_planned:
         check_not_future(event.on)
     _check_not_planned(event)
+    event_type.check_event(event)
 
 
 def _check_not_planned(event: LifeEvent) -> None:
@@ -218,7 +219,8 @@ def _carry_out(work: Sequence[Work], user: User | None, *, may_leave_tasks: bool
     """
     staged = [(step, item, _find_outcome(step, item) or item.usual) for step, item in work]
     for step, item, outcome in sorted(staged, key=lambda entry: entry[2].stage):
-        if step.state == Step.State.WAITING and (outcome.is_dated or step.event.on <= today()):
+        is_due = step.event.on <= today() or outcome.applies_at_once(item.row, item.change)
+        if step.state == Step.State.WAITING and is_due:
             try:
                 _apply(step, item, outcome, user)
             except BusinessRuleError as error:

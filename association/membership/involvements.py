@@ -1,5 +1,6 @@
 """What an organisation's record tells of its membership, its events and its colleges."""
 
+from collections.abc import Set
 from datetime import timedelta
 from typing import Any
 
@@ -9,6 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
+from association.involvements import events
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import describe_period, offer_transitions, tag_if_upcoming
 from association.involvements.year import Year, YearFacts
@@ -19,6 +21,7 @@ from association.membership.backoffice.requirements import (
 )
 from association.membership.leaving.models import Resignation
 from association.membership.models import CollegePeriod, Membership, MembershipEvent
+from association.membership.outcomes import ENDINGS, DropCollegeChange
 from association.membership.rules.lifecycle import DEPARTURE_EVENTS, EventKind, Status
 from cms.backoffice.display import link_to_record, status_tag, tone_by
 from cms.core.dated import today
@@ -26,8 +29,14 @@ from cms.core.french import format_list, french_date
 
 VIEW_PERMISSION = "membership.view_membership"
 CHANGE_PERMISSION = "membership.change_membership"
+DECIDE_PERMISSION = "membership.decide_membership"
 #: The reasons for these events are grievances against a member, which only decision makers may read.
 CONFIDENTIAL_REASON_KINDS = (EventKind.SUSPENSION, EventKind.EXCLUSION, EventKind.REFUSAL)
+
+
+def offer_event(label: str, membership: Membership, kind: events.EventKind) -> Action:
+    url = reverse("life_event_organisation", args=[membership.organisation_id], query={"evenement": kind})
+    return Action(label, url)
 
 
 class MembershipInvolvement[Row: Any](Involvement[Row]):
@@ -37,6 +46,8 @@ class MembershipInvolvement[Row: Any](Involvement[Row]):
     topic = Topic.MEMBERSHIP
     organisation: tuple[str, ...] = ("membership__organisation",)
     includes_sites = False
+    #: The membership itself ends, or changes college, by the actions of the events (event_types.py).
+    unaffected_by: Set[events.EventKind] = events.ORGANISATION_EVENTS
 
 
 @register
@@ -70,6 +81,8 @@ class Memberships(MembershipInvolvement[Membership]):
         get_tone = tone_by("status", **STATUS_TONES)
         status = status_tag(row.get_status_display(), get_tone(row))
         actions = offer_transitions("membership", row, RECORD_KEEPING_VIEWS, reading)
+        if reading.user.has_perm(DECIDE_PERMISSION):
+            actions.append(offer_event("Changer de collège", row, events.EventKind.COLLEGE))
         has_page = row.status in Status.open() and row.status != Status.CANDIDATE
         if has_page and reading.user.has_perm(CHANGE_PERMISSION):
             url = reverse("membership:page_link", args=[row.organisation_id])
@@ -119,7 +132,7 @@ class MembershipEvents(MembershipInvolvement[MembershipEvent]):
         user = reading.user
         details = [row.decision]
         actions = []
-        if row.kind not in CONFIDENTIAL_REASON_KINDS or user.has_perm("membership.decide_membership"):
+        if row.kind not in CONFIDENTIAL_REASON_KINDS or user.has_perm(DECIDE_PERMISSION):
             details.append(row.reason)
         resignation = getattr(row.membership, "resignation", None)
         if row.kind == EventKind.RESIGNATION and resignation and user.has_perm(CHANGE_PERMISSION):
@@ -127,6 +140,9 @@ class MembershipEvents(MembershipInvolvement[MembershipEvent]):
             if resignation.letter:
                 url = reverse("membership:resignation_letter", args=[resignation.pk])
                 actions.append(Action("Télécharger la lettre", url))
+            else:
+                url = reverse("membership:joindre-lettre", args=[row.membership_id])
+                actions.append(Action("Joindre la lettre", url))
         author = f" par {row.recorded_by}" if row.recorded_by else ""
         details.append(f"Saisi le {timezone.localdate(row.recorded_at):%d/%m/%Y}{author}")
         if status := tag_if_upcoming(row.on):
@@ -161,6 +177,8 @@ class Colleges(MembershipInvolvement[CollegePeriod]):
     model = CollegePeriod
     start = "start_on"
     position = 30
+    outcomes = dict.fromkeys(ENDINGS, (DropCollegeChange(),))
+    unaffected_by = events.ORGANISATION_EVENTS - ENDINGS
 
     def get_current_filter(self) -> Q:
         return Q(start_on__gt=today())

@@ -2,11 +2,13 @@
 
 from collections.abc import Sequence
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import F, Model, Q, QuerySet
+from django.db.models.functions import Lower
 from django.urls import reverse
 from django.utils.html import format_html
 
 from association.involvements.changes import Changes
+from association.involvements.events import ORGANISATION_EVENTS, PERSON_EVENTS, Change, EventKind
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties, describe_period, join_parts
 from association.organisations.models import (
@@ -15,6 +17,14 @@ from association.organisations.models import (
     OrganisationContact,
     Partnership,
     TreatmentLicence,
+)
+from association.organisations.outcomes import (
+    MAILBOX_OUTCOMES,
+    AttachSite,
+    EndPartnership,
+    KeepLicence,
+    KeepSite,
+    PassPartnership,
 )
 from association.organisations.reversals import OrganisationReversal
 from cms.backoffice.display import Tone, link_to_record, mailto, phone_link, status_tag
@@ -25,7 +35,7 @@ ORGANISATION_READERS = tuple(f"organisations.{verb}_organisation" for verb in RE
 
 
 def format_activity(activity: CancerActivity) -> str:
-    """Return an activity's label prefixed by its parent's: « Chirurgie oncologique : A6 – Mammaire »."""
+    """Return an activity's label prefixed by its parent's: « Chirurgie oncologique : A6 – Mammaire »."""
     return f"{activity.parent.label} : {activity.label}" if activity.parent else activity.label
 
 
@@ -40,6 +50,8 @@ class Contacts(Involvement[OrganisationContact]):
     includes_sites = False
     line = Line.CALL
     position = 20
+    #: Those of a former member still receive its invoices. Its page closes by itself.
+    unaffected_by = ORGANISATION_EVENTS
 
     def get_current_filter(self) -> Q:
         return Q(pk__isnull=False)
@@ -79,6 +91,8 @@ class Sites(Involvement[Organisation]):
     organisation = ("parent",)
     includes_sites = False
     position = 10
+    outcomes = {EventKind.ABSORPTION: (AttachSite(), KeepSite())}
+    unaffected_by = ORGANISATION_EVENTS - outcomes.keys()
 
     def get_current_filter(self) -> Q:
         return Q(parent__isnull=False)  # A closed site still belongs to its legal entity.
@@ -110,6 +124,7 @@ class Switchboard(Involvement[Organisation]):
     includes_sites = False
     line = Line.CALL
     position = 30
+    unaffected_by = ORGANISATION_EVENTS
 
     def describe(self, row: Organisation, reading: Reading) -> Sentence:
         return Sentence(join_parts("Standard", phone_link(row.phone), mailto(row.email)))
@@ -126,6 +141,51 @@ class Switchboard(Involvement[Organisation]):
         return items
 
 
+class BorneAddresses[Row: Model](Involvement[Row]):
+    """Rows whose `email` is one of a person's addresses. Only an event lists them."""
+
+    person = ("email",)
+
+    def filter_by_record(self, rows: QuerySet[Row], reading: Reading) -> QuerySet[Row]:
+        addresses = reading.record.emails.trusted().values("address")
+        return rows.alias(address=Lower("email")).filter(address__in=addresses)
+
+    def get_held_filter(self, change: Change) -> Q:
+        return ~Q(email="")
+
+
+@register
+class ContactAddresses(BorneAddresses[OrganisationContact]):
+    code = "contact_address"
+    label = "Contacts à son adresse"
+    model = OrganisationContact
+    permissions = ORGANISATION_READERS
+    topic = Topic.ROLES
+    position = 20
+    related = ("organisation",)
+    outcomes = MAILBOX_OUTCOMES
+    unaffected_by = PERSON_EVENTS - outcomes.keys()
+
+    def describe(self, row: OrganisationContact, reading: Reading) -> Sentence:
+        role = row.get_role_display() or row.label or "Contact"
+        return Sentence(format_html("{} : {}", role, link_to_record(row.organisation)), [row.email])
+
+
+@register
+class GeneralAddresses(BorneAddresses[Organisation]):
+    code = "general_address"
+    label = "Organisations à son adresse"
+    model = Organisation
+    permissions = ORGANISATION_READERS
+    topic = Topic.ROLES
+    position = 30
+    outcomes = MAILBOX_OUTCOMES
+    unaffected_by = PERSON_EVENTS - outcomes.keys()
+
+    def describe(self, row: Organisation, reading: Reading) -> Sentence:
+        return Sentence(format_html("Adresse générale : {}", link_to_record(row)), [row.email])
+
+
 @register
 class Licences(Involvement[TreatmentLicence]):
     code = "licence"
@@ -138,6 +198,8 @@ class Licences(Involvement[TreatmentLicence]):
     end = "end_on"
     position = 20
     related = ("activity__parent", "organisation")
+    outcomes = {EventKind.ABSORPTION: (KeepLicence("Reste à son nom, jusqu’à ce que FINESS la transfère"),)}
+    unaffected_by = ORGANISATION_EVENTS - outcomes.keys()
 
     def describe(self, row: TreatmentLicence, reading: Reading) -> Sentence:
         number = f"n° {row.number}" if row.number else ""
@@ -166,6 +228,8 @@ class Partnerships(Involvement[Partnership]):
     end = "end_on"
     position = 80
     related = ("organisation",)
+    outcomes = {EventKind.ABSORPTION: (EndPartnership(), PassPartnership())}
+    unaffected_by = ORGANISATION_EVENTS - outcomes.keys()
 
     def describe(self, row: Partnership, reading: Reading) -> Sentence:
         text = format_html("Partenariat : {}", self.format_subject(row, reading))
@@ -187,3 +251,4 @@ class OrganisationChanges(Changes):
     organisation = ("object_id",)
     logged_relations = ("memberships", "representatives")
     reversal_class = OrganisationReversal
+    unaffected_by = ORGANISATION_EVENTS

@@ -211,6 +211,15 @@ def resend_invoice(*, invoice: Invoice, email: str = "", user: User | None = Non
     audit.record(invoice, "finance.resend", user=user, changes=changes)
 
 
+@transaction.atomic
+def readdress_invoice(*, invoice: Invoice, email: str, user: User | None = None) -> None:
+    """Set the address of an invoice's later reminders, or "" for its customer's. Nothing is sent."""
+    invoice = Invoice.objects.select_for_update(of=("self",)).get(pk=invoice.pk)
+    audit.record(invoice, "finance.readdress", user=user, changes={"email": [invoice.email, email]})
+    invoice.email = email
+    invoice.save(update_fields=["email"])
+
+
 def check_payment_instructions() -> None:
     """Raise BusinessRuleError if the network has not said how to pay it."""
     if not FinanceSettings.current().payment_instructions:

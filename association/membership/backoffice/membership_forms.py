@@ -1,7 +1,6 @@
 """The forms of the membership actions."""
 
-from collections.abc import Iterable, Sequence
-from typing import Any, cast
+from typing import cast
 
 from django import forms
 from django.db import transaction
@@ -9,44 +8,24 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
-from association.membership.dues.services.leaving import UnpaidDuesOutcome
 from association.membership.imports.colleges import create_college
 from association.membership.joining.services.similar_organisations import find_similar_organisations
-from association.membership.models import Application, College, Due, FoundingText, Membership
-from association.membership.rules.lifecycle import EventKind, Status
-from association.membership.services import life_events
+from association.membership.models import Application, College, FoundingText, Membership
+from association.membership.rules.lifecycle import Status
+from association.membership.services.new_members import add_member
 from association.membership.uploads import StaffScanField
 from association.organisations.models import Organisation, OrganisationContact
 from association.organisations.services.contacts import add_contact
 from association.organisations.territory import find_department
 from association.people.backoffice.fields import OrganisationField, PersonField, validate_not_impostor
 from association.people.backoffice.new_person import FollowUpForm
-from association.people.models import Person, PersonEmail, User
+from association.people.models import Person, User
 from association.people.services.new_people import STAFF_ENTRY_SOURCE, create_person
 from association.records.names import normalize_for_search
-from cms.backoffice.fields import DatePickerField, LastDayField
+from cms.backoffice.fields import DatePickerField
 from cms.core import audit
 from cms.core.cleaners import INVALID_NAME_MESSAGE, canonical_email, is_invalid_name, normalize_line
 from cms.core.errors import BusinessRuleError
-from cms.core.french import euros, format_list
-
-
-class UnpaidDuesField(forms.ChoiceField):
-    """The choice of what becomes of a leaving member's unpaid dues, which its help text lists."""
-
-    def __init__(self, unpaid: Iterable[Due], unprepared: Iterable[Due]) -> None:
-        amounts = [(due, due.outstanding) for due in unpaid] + [(due, due.amount) for due in unprepared]
-        balances = format_list(
-            f"{euros(amount)} pour {due.year}{'' if due.invoice_id else ' (à appeler)'}"
-            for due, amount in sorted(amounts, key=lambda pair: pair[0].year)
-        )
-        super().__init__(
-            label="Cotisations impayées",
-            help_text=f"Il reste à payer {balances}. Les avoirs et les factures sont envoyés par e-mail.",
-            choices=UnpaidDuesOutcome,
-            initial=UnpaidDuesOutcome.KEEP,
-            widget=forms.RadioSelect,
-        )
 
 
 class EffectiveDateForm(forms.Form):
@@ -81,67 +60,12 @@ class AdmissionForm(OptionalDecisionForm, EffectiveDateForm):
     """The date of an admission and, if staff have it at hand, its decision."""
 
 
-class EndMembershipForm(OptionalReasonForm):
-    """The end of a membership. The fields that concern another cause than the chosen one are ignored."""
-
-    FIELDS_BY_CAUSE = {
-        EventKind.RESIGNATION: ("received_on", "letter_date", "signatory", "capacity", "letter"),
-        EventKind.MERGER: ("into", "close"),
-        EventKind.DISSOLUTION: (),
-        EventKind.EXCLUSION: ("decision",),
-    }
-    REQUIRED_BY_CAUSE: dict[str, tuple[str, ...]] = {
-        EventKind.RESIGNATION: ("received_on",),
-        EventKind.MERGER: ("into",),
-        EventKind.EXCLUSION: ("decision", "reason"),
-    }
-
-    cause = forms.ChoiceField(label="Cause", widget=forms.RadioSelect)
-    on = LastDayField(
-        "Membre jusqu’au",
-        initial=timezone.localdate,
-        help_text="Dernier jour inclus : le 31 décembre pour un départ en fin d’année, hier pour un effet "
-        "immédiat.",
-    )
-    received_on = DatePickerField("Lettre reçue le", initial=timezone.localdate, required=False)
-    letter_date = DatePickerField("Lettre du", required=False)
-    signatory = forms.CharField(
-        label="Signée par", max_length=120, required=False, help_text="Prénom et nom."
-    )
-    capacity = forms.CharField(label="Qualité", max_length=120, required=False)
+class ResignationLetterForm(forms.Form):
     letter = StaffScanField("Lettre numérisée")
-    into = forms.ModelChoiceField(
-        label="Organisation absorbante", queryset=Organisation.objects.none(), required=False
-    )
-    close = forms.BooleanField(
-        label="Fermer l’organisation absorbée dès le lendemain",
-        required=False,
-        help_text="Ses RCP et ses offres de soins quittent alors les annuaires. Ses sites y restent.",
-    )
-    decision = forms.CharField(
-        label="Décision", max_length=200, required=False, help_text="Instance, date et numéro."
-    )
 
-    def __init__(self, *args, organisation: Organisation, causes: Sequence[EventKind], **kwargs):
+    def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        cause_field = cast(forms.ChoiceField, self.fields["cause"])
-        cause_field.choices = [(cause.value, cause.label) for cause in causes]
-        into: Any = self.fields["into"]
-        into.queryset = Organisation.objects.open().filter(parent=None).exclude(pk=organisation.pk)
-        into.label_from_instance = format_with_town
-        # The activity of a legal entity goes on in its sites. Without sites, closing it would hide its care.
-        self.fields["close"].initial = organisation.sites.exists()
-        for name in self.REQUIRED_BY_CAUSE.get(self.data.get("cause", ""), ()):
-            self.fields[name].required = True
-
-    def clean(self):
-        data = super().clean()
-        for cause, names in self.FIELDS_BY_CAUSE.items():
-            if cause != data.get("cause"):
-                for name in names:
-                    data.pop(name, None)
-                    self.errors.pop(name, None)
-        return data
+        self.fields["letter"].required = True
 
 
 def format_with_town(organisation: Organisation) -> str:
@@ -192,81 +116,6 @@ class PersonInPlaceForm(FollowUpForm):
             return data["person"]
         identity = {name: data[name] for name in self.NEW_PERSON_FIELDS}
         return create_person(source=STAFF_ENTRY_SOURCE, user=user, **identity)
-
-
-class DirectorForm(PersonInPlaceForm):
-    """The new director of a member, who by default replaces its representative."""
-
-    function = forms.CharField(label="Fonction", max_length=120, initial="Direction")
-    on = DatePickerField("À partir du", initial=timezone.localdate)
-    predecessor = forms.ModelChoiceField(
-        label="Succède à",
-        queryset=Person.objects.none(),
-        required=False,
-        empty_label="Aucun prédécesseur",
-    )
-    becomes_holder = forms.BooleanField(label="Devient représentant titulaire", required=False, initial=True)
-    replace_email = forms.BooleanField(
-        label="Remplacer l’adresse e-mail du prédécesseur dans les coordonnées de l’organisation",
-        required=False,
-        initial=True,
-    )
-
-    def __init__(self, *args, organisation: Organisation, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.organisation = organisation
-        posts = life_events.get_posts(organisation, timezone.localdate())
-        people = life_events.get_possible_predecessors(organisation)
-        functions = dict(posts.exclude(function="").values_list("person", "function"))
-        holder = life_events.get_holder(organisation)
-        director = life_events.guess_director(organisation)
-        predecessor = self.fields["predecessor"]
-        predecessor.queryset = people
-        predecessor.initial = director
-        predecessor.label_from_instance = lambda person: ", ".join(
-            filter(None, (str(person), functions.get(person.pk)))
-        )
-        if director and director.preferred_email:
-            self.fields[
-                "email"
-            ].help_text = (
-                f"Si la boîte {director.preferred_email} lui est transmise, saisissez cette adresse."
-            )
-        self.fields["becomes_holder"].help_text = f"Représentant actuel : {holder or 'aucun'}."
-        addresses = [organisation.email, *organisation.contacts.values_list("email", flat=True)]
-        emails = PersonEmail.objects.filter(
-            person__in=people, address__in=[text.lower() for text in addresses]
-        )
-        if owned := [f"{email} ({email.person})" for email in emails.select_related("person")]:
-            self.fields["replace_email"].help_text = (
-                f"Ces coordonnées, qui peuvent être publiques, contiennent {format_list(owned)}. Le "
-                "remplacement est immédiat."
-            )
-        else:
-            del self.fields["replace_email"]
-
-    def clean(self):
-        data = super().clean()
-        self.check_typed_name(is_required=True)
-        if self.errors:
-            return data
-        email = data["email"]
-        predecessor = data["predecessor"]
-        is_inherited = predecessor is not None and predecessor.emails.filter(address=email).exists()
-        data["inherited_email"] = email if is_inherited else ""
-        self.ask_about_person(self.organisation, "" if is_inherited else email)
-        person = data["person"]
-        if person and email and not is_inherited and not person.emails.filter(address=email).exists():
-            self.add_error(
-                "email", f"{person} a déjà une fiche : videz ce champ, puis ajoutez-y cette adresse."
-            )
-        return data
-
-
-class CollegeForm(OptionalDecisionForm, EffectiveDateForm):
-    field_order = ["college", "on", "decision"]
-
-    college = forms.ModelChoiceField(label="Nouveau collège", queryset=College.objects.filter(in_use=True))
 
 
 class AddMemberForm(PersonInPlaceForm, AdmissionForm):
@@ -401,7 +250,7 @@ class AddMemberForm(PersonInPlaceForm, AdmissionForm):
                 email=data["contact_email"],
                 name=data["contact_name"],
             )
-        return life_events.add_member(
+        return add_member(
             organisation=organisation,
             college=data["college"] or self.save_college(user),
             on=data["on"],

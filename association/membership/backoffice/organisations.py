@@ -1,4 +1,4 @@
-"""The « Organisations » list, and the detail page of an organisation, which is also that of a member."""
+"""The « Organisations » list, and the detail page of an organisation, which is also that of a member."""
 
 from __future__ import annotations
 
@@ -13,7 +13,11 @@ from django.utils.timezone import localdate
 from association.correspondence.entry_points import ListWriteView, RecordWriteView
 from association.correspondence.note_views import NOTE_VIEWS, NoteBoxMixin
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
-from association.membership.backoffice.membership_actions import RECORD_KEEPING_VIEWS, AddMemberView
+from association.membership.backoffice.membership_actions import (
+    RECORD_KEEPING_VIEWS,
+    AddMemberView,
+    AttachLetterView,
+)
 from association.membership.backoffice.memberships import (
     STATUS_TONES,
     get_membership_notices,
@@ -45,7 +49,7 @@ if TYPE_CHECKING:
 
 
 STATUS_LABELS = dict(Status.choices)
-#: Under the name of a hospital, « Actif » or « Suspendu » alone would read as the state of its activity.
+#: Under the name of a hospital, « Actif » or « Suspendu » alone would read as the state of its activity.
 STANDINGS = {Status.ACTIVE: "Adhérent", Status.SUSPENDED: "Adhésion suspendue"}
 
 
@@ -89,11 +93,11 @@ class MemberOrganisationInspectView(NoteBoxMixin, OrganisationInspectView):
         return [*notices, *super().get_notices()]
 
     def get_action_buttons(self):
-        """Return the actions of the membership, except those of its line in « En cours »."""
+        """Return the actions of the membership, except those of its line in « En cours »."""
         user = self.request.user
         actions = []
         if self.membership:
-            on_its_line = [view.label for view in RECORD_KEEPING_VIEWS]
+            on_its_line = [view.label for view in (*RECORD_KEEPING_VIEWS, AttachLetterView)]
             buttons = get_transition_buttons(membership_viewset, self.membership, user)
             actions = [
                 button for button in buttons if button["is_primary"] or button["label"] not in on_its_line

@@ -8,12 +8,16 @@ from django.db.models.functions import Coalesce
 from django.utils.html import format_html
 from django.utils.text import capfirst
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, ORGANISATION_EVENTS, EventKind
+from association.involvements.outcomes import Follow
 from association.involvements.registry import Line, Reading, Sentence, register
 from association.involvements.sentences import offer_transitions
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
+from association.membership.confirmations.outcomes import AskSuccessor, StopAsking
 from association.membership.involvements import MembershipInvolvement
 from association.membership.models import ChangeProposal, Confirmation, Membership
+from association.membership.outcomes import ENDINGS
 from cms.backoffice.display import link_to_record, status_tag
 from cms.core.dated import today
 from cms.core.french import french_date
@@ -30,6 +34,8 @@ class ChangeProposals(MembershipInvolvement[ChangeProposal]):
     line = Line.OPEN
     position = 55
     related = ("proposed_by",)
+    outcomes = {EventKind.ABSORPTION: (Follow("Reste à examiner, pour la fiche de l’organisation absorbée"),)}
+    unaffected_by = ORGANISATION_EVENTS - outcomes.keys()
 
     def get_current_filter(self) -> Q:
         return Q(state=ChangeProposal.State.WAITING)
@@ -61,6 +67,13 @@ class Confirmations(MembershipInvolvement[Confirmation]):
     start = "dated_at"
     line = Line.OPEN
     position = 60
+    outcomes = {
+        **dict.fromkeys(
+            MOVES | DEPARTURES, (AskSuccessor("La prochaine relance ira au représentant du jour"),)
+        ),
+        **dict.fromkeys(ENDINGS, (StopAsking("N’est plus attendue une fois l’adhésion terminée"),)),
+    }
+    unaffected_by = ALL_EVENTS - outcomes.keys()
 
     def get_rows(self) -> QuerySet[Confirmation]:
         return Confirmation.objects.annotate(dated_at=Coalesce("answered_at", "campaign__opened_at"))

@@ -10,13 +10,18 @@ from django.utils.html import format_html
 from association.finance.customer_accounts import Account
 from association.finance.involvements import VIEW_PERMISSION, describe_absorbed, describe_owed
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
+from association.involvements.events import ORGANISATION_EVENTS, Change
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import offer_transitions
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
-from association.membership.models import Due
+from association.membership.dues.outcomes import CancelLaterDue, SettleDue, SettleUnaskedDues
+from association.membership.dues.services.leaving import UnpaidDuesOutcome, get_unpaid_dues
+from association.membership.models import Due, Membership
+from association.membership.outcomes import ENDINGS
 from cms.backoffice.display import link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
+from cms.core.dated import get_last_day
 from cms.core.french import euros
 
 
@@ -25,6 +30,8 @@ class DueInvolvement(Involvement[Due]):
     permissions = ("membership.view_due",)
     topic = Topic.INVOICES
     includes_sites = False
+    #: `OpenDues` says what the end of a membership does to a due, called or not.
+    unaffected_by = ORGANISATION_EVENTS
 
     def describe(self, row: Due, reading: Reading) -> Sentence:
         from association.membership.dues.backoffice.dues import format_state, get_due_tone
@@ -107,3 +114,48 @@ class CalledDues(DueInvolvement):
             items.append(f"Trop-perçu sur les cotisations : {euros(account.credit)}")
         absorbed = ledger.get_absorbed_accounts(organisation)
         return items + [describe_absorbed(body, part) for body, part in absorbed.items()]
+
+
+@register
+class OpenDues(DueInvolvement):
+    """The dues that the end of a membership must settle. Only an event lists them.
+
+    What was chosen for one thus still holds if it is called before the day of a planned end.
+    """
+
+    code = "open_due"
+    label = "Cotisations à solder"
+    organisation = ("membership__organisation", "invoice__organisation")
+    position = 30
+    outcomes = dict.fromkeys(ENDINGS, (CancelLaterDue(), *map(SettleDue, UnpaidDuesOutcome)))
+    unaffected_by = ORGANISATION_EVENTS - ENDINGS
+
+    def get_held_filter(self, change: Change) -> Q:
+        is_later = Q(membership__organisation=change.record, year__gt=get_last_day(change.on).year)
+        return is_later | Q(pk__in=get_unpaid_dues(change.record).values("pk"))
+
+    def prepare(self, rows: QuerySet[Due], reading: Reading) -> QuerySet[Due]:
+        dues = rows.with_balance()  # type: ignore[attr-defined]
+        return dues.select_related("membership__organisation", "invoice__organisation").order_by("year", "pk")
+
+
+@register
+class UnaskedDues(Involvement[Membership]):
+    """The dues that were never prepared for a member, and so have no row. Only an event lists them."""
+
+    code = "unasked_due"
+    label = "Cotisations jamais demandées"
+    model = Membership
+    permissions = DueInvolvement.permissions
+    topic = Topic.INVOICES
+    organisation = ("organisation",)
+    includes_sites = False
+    position = 31
+    outcomes = dict.fromkeys(ENDINGS, tuple(map(SettleUnaskedDues, UnpaidDuesOutcome)))
+    unaffected_by = ORGANISATION_EVENTS - ENDINGS
+
+    def get_held_filter(self, change: Change) -> Q:
+        return Q(ended_on=None) | Q(ended_on__gte=change.on)
+
+    def describe(self, row: Membership, reading: Reading) -> Sentence:
+        return Sentence("Cotisation qui ne lui a pas été demandée")

@@ -7,15 +7,19 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, ORGANISATION_EVENTS, EventKind
+from association.involvements.outcomes import Follow
 from association.involvements.registry import Action, Line, Reading, Sentence, register
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
 from association.membership.involvements import CHANGE_PERMISSION, MembershipInvolvement
+from association.membership.joining.outcomes import RevokeSigningLink
 from association.membership.joining.rules.campaigns import CampaignState
 from association.membership.models import Application, Signature, SigningLink
+from association.membership.outcomes import ENDINGS
 from association.membership.rules.lifecycle import Status
 from cms.backoffice.display import Tone, link_to_record, status_tag
-from cms.core.dated import today
+from cms.core.dated import ends_after_q, today
 from cms.core.french import french_date
 
 SIGN_PERMISSION = "membership.sign_membership"
@@ -31,6 +35,8 @@ class Applications(MembershipInvolvement[Application]):
     start = "created_at"
     line = Line.OPEN
     position = 40
+    outcomes = {EventKind.ABSORPTION: (Follow("Reste à examiner, ou à refuser, sur sa fiche"),)}
+    unaffected_by = ORGANISATION_EVENTS - outcomes.keys()
 
     def get_rows(self) -> QuerySet[Application]:
         """Leave out those whose address is not confirmed: anybody can apply in the name of a hospital."""
@@ -88,6 +94,11 @@ class SigningLinks(MembershipInvolvement[SigningLink]):
     start = "sent_at"
     line = Line.OPEN
     position = 45
+    outcomes = {
+        **dict.fromkeys(MOVES | DEPARTURES, (RevokeSigningLink(),)),
+        **dict.fromkeys(ENDINGS, (Follow("Ne permet plus de signer une fois l’adhésion terminée"),)),
+    }
+    unaffected_by = ALL_EVENTS - outcomes.keys()
 
     def get_current_filter(self) -> Q:
         signatures = Signature.objects.filter(
@@ -95,8 +106,8 @@ class SigningLinks(MembershipInvolvement[SigningLink]):
         )
         for_campaign = Q(~Exists(signatures), campaign__state=CampaignState.OPEN)
         for_admission = Q(campaign=None, membership__status=Status.ADMITTED)
-        works = Q(revoked_at=None, expires_on__gte=today(), membership__ended_on=None)
-        return works & (for_campaign | for_admission)
+        works = Q(revoked_at=None, expires_on__gte=today())
+        return works & ends_after_q(today(), "membership__ended_on") & (for_campaign | for_admission)
 
     def prepare(self, rows: QuerySet[SigningLink], reading: Reading) -> QuerySet[SigningLink]:
         rows = rows.select_related("campaign__text", "person", "membership__organisation")

@@ -1,1 +1,1 @@
-"""Resignations, with the letter that the member sent. The entry point is in services.py."""
+"""The end of a membership: its actions (outcomes.py), and the letter of a resignation (services.py)."""

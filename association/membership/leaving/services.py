@@ -1,4 +1,4 @@
-"""The service that records a resignation."""
+"""The services that record a resignation and its letter."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from django.db import transaction
 from association.membership.leaving.models import Resignation
 from association.membership.models import Membership
 from association.membership.services import memberships
+from cms.core import audit
 from cms.core.dated import check_not_future
 from cms.core.errors import BusinessRuleError
 
@@ -29,28 +30,54 @@ def record_resignation(
     signatory: str = "",
     capacity: str = "",
     reason: str = "",
-    letter: File | None = None,
     user: User | None = None,
 ) -> Membership:
     """Record a member's letter of resignation, and end its membership on the date `on`.
 
     Raises:
-        BusinessRuleError: The letter is received in the future or before it was written, the resignation
-            takes effect before the letter, or memberships.resign() rejects it.
+        BusinessRuleError: `check_letter_dates()` or memberships.resign() rejects it.
     """
+    check_letter_dates(received_on, letter_date, on)
+    membership = memberships.resign(membership=membership, on=on, reason=reason, user=user)
+    # A corrected resignation finds the scan that `forget_resignation()` kept. Another letter replaces it.
+    Resignation.objects.filter(membership=membership).exclude(received_on=received_on).delete()
+    values = {
+        "letter_date": letter_date,
+        "received_on": received_on,
+        "effective_on": on,
+        "signatory": signatory,
+        "capacity": capacity,
+    }
+    Resignation.objects.update_or_create(membership=membership, defaults=values)
+    return membership
+
+
+def check_letter_dates(received_on: date, letter_date: date | None, on: date) -> None:
+    """Raise BusinessRuleError unless a letter was written, then received, and takes effect after its date."""
     check_not_future(received_on, "La date de réception")
     if letter_date and letter_date > received_on:
         raise BusinessRuleError("La date de réception ne peut pas précéder la date de la lettre.")
     if letter_date and on < letter_date:
         raise BusinessRuleError("La fin de l’adhésion ne peut pas précéder la date de la lettre.")
-    membership = memberships.resign(membership=membership, on=on, reason=reason, user=user)
-    Resignation.objects.create(
-        membership=membership,
-        letter_date=letter_date,
-        received_on=received_on,
-        effective_on=on,
-        signatory=signatory,
-        capacity=capacity,
-        letter=letter or "",
-    )
-    return membership
+
+
+def forget_resignation(*, membership: Membership) -> None:
+    """Delete the record of a resignation that is taken back, unless it holds the only scan of the letter."""
+    Resignation.objects.filter(membership=membership, letter="").delete()
+
+
+def check_awaits_letter(membership: Membership) -> None:
+    """Raise BusinessRuleError unless a membership ends by a resignation whose letter is not attached."""
+    resignation = getattr(membership, "resignation", None)
+    if resignation is None or resignation.letter:
+        raise BusinessRuleError("Cette adhésion n’attend pas de lettre de démission.")
+
+
+@transaction.atomic
+def attach_letter(*, membership: Membership, letter: File, user: User | None = None) -> None:
+    """Store the scan of a letter of resignation. See `check_awaits_letter()`."""
+    membership = memberships.lock_membership(membership)
+    check_awaits_letter(membership)
+    membership.resignation.letter = letter
+    membership.resignation.save(update_fields=["letter"])
+    audit.record(membership, "membership.attach_letter", user=user)

@@ -6,9 +6,16 @@ from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import describe_period, join_parts, offer_transitions, tag_if_upcoming
+from association.membership.outcomes import ENDINGS
 from association.membership.representatives.models import Representative
+from association.membership.representatives.outcomes import (
+    DEPARTURE_OUTCOMES,
+    MOVE_OUTCOMES,
+    EndWithMembership,
+)
 from association.membership.representatives.querysets import CONTACT_PROBLEMS
 from cms.backoffice.display import Tone, link_to_record, mailto, phone_link, status_tag
 
@@ -29,6 +36,12 @@ class Representatives(Involvement[Representative]):
     end = "end_on"
     line = Line.CALL
     position = 10
+    outcomes = {
+        **dict.fromkeys(MOVES, MOVE_OUTCOMES),
+        **dict.fromkeys(DEPARTURES, DEPARTURE_OUTCOMES),
+        **dict.fromkeys(ENDINGS, (EndWithMembership(),)),
+    }
+    unaffected_by = ALL_EVENTS - outcomes.keys()
 
     def get_line(self, reading: Reading) -> Line:
         return Line.SEATS if reading.is_person else Line.CALL

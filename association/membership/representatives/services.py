@@ -23,7 +23,7 @@ from association.people.recipients import Recipient, organisation_recipient_find
 from association.records.term_services import TermService, get_remaining_terms
 from association.records.terms import HOLDER, TermConflict
 from cms.core import audit
-from cms.core.dated import ends_after_q, today
+from cms.core.dated import ends_after_q, get_last_day, today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.mail.services import queue_email
@@ -34,66 +34,77 @@ Role = OrganisationContact.Role
 # can vote and sign.
 
 
+CHANGES_TEMPLATE = "association/membership/representatives/emails/representatives_changed.html"
+
+
 @contextmanager
-def notify_holders_of_changes(
-    organisations: Collection[int], membership_ends_on: date | None = None
-) -> Iterator[None]:
+def notify_holders_of_changes(organisations: Collection[int]) -> Iterator[None]:
     """Run a block in a transaction, then notify the previous holders if it changed current or future terms.
 
     Args:
         organisations: Primary keys.
-        membership_ends_on: The first day without a membership, if that is why the terms end.
     """
     with transaction.atomic():
         before = get_unexpired_terms(organisations)
         yield
-        notify_previous_holders(before, membership_ends_on=membership_ends_on)
+        notify_previous_holders(before)
 
 
 def notify_previous_holders(
-    before: Mapping[int, list[Representative]],
-    merged_into: int | None = None,
-    membership_ends_on: date | None = None,
+    before: Mapping[int, list[Representative]], merged_into: int | None = None
 ) -> None:
     """E-mail the previous holder of each organisation whose current or future terms have changed.
-
-    Its correspondents are in copy when the membership ends.
 
     Args:
         before: The result of get_unexpired_terms() before the change.
         merged_into: The primary key of the organisation into which they were all merged. A member's holder is
             then notified even if no term changed, because the merge may have changed its membership.
     """
-    template = "association/membership/representatives/emails/representatives_changed.html"
     after = get_unexpired_terms([*before, merged_into])
     for organisation_id, rows in before.items():
         terms = after[merged_into or organisation_id]
-        for rank, representative in enumerate(_select_representatives_to_notify(rows)):
+        for representative in _select_representatives_to_notify(rows):
             has_changed = get_remaining_terms(rows) != get_remaining_terms(terms)
             if has_changed or (merged_into and representative.was_member):
                 context = {
                     "person": representative.person,
                     "organisation": representative.organisation,
                     "terms": terms,
-                    "last_day": membership_ends_on - timedelta(days=1) if membership_ends_on else None,
                     "merged": bool(merged_into),
                 }
-                message = queue_email(
-                    kind="membership.representatives_changed",
-                    to=representative.person.preferred_email,
-                    template=template,
-                    context=context,
-                    recipient=representative.person,
-                )
-                if membership_ends_on and rank == 0:
-                    send_copies(
-                        message,
-                        organisation=representative.organisation,
-                        template=template,
-                        context=context,
-                        addressee=representative.person.formal_name,
-                        links_to_page=False,
-                    )
+                _queue_notice_of_change(representative.person, context)
+
+
+def notify_of_end(organisation: Organisation, on: date) -> None:
+    """E-mail the holder, with the correspondents in copy, that the membership ends on the eve of a date."""
+    for rank, person in enumerate(get_people_to_notify(organisation)):
+        context = {"person": person, "organisation": organisation, "last_day": get_last_day(on)}
+        message = _queue_notice_of_change(person, context)
+        if rank == 0:
+            send_copies(
+                message,
+                organisation=organisation,
+                template=CHANGES_TEMPLATE,
+                context=context,
+                addressee=person.formal_name,
+                links_to_page=False,
+            )
+
+
+def _queue_notice_of_change(person: Person, context: Mapping[str, object]) -> Message:
+    return queue_email(
+        kind="membership.representatives_changed",
+        to=person.preferred_email,
+        template=CHANGES_TEMPLATE,
+        context=context,
+        recipient=person,
+    )
+
+
+def get_people_to_notify(organisation: Organisation) -> list[Person]:
+    """Return who would be told now of a change to the representatives of an organisation."""
+    terms = get_unexpired_terms([organisation.pk])[organisation.pk]
+    return [term.person for term in _select_representatives_to_notify(terms)]
 
 
 def notify_of_suspension(organisation: Organisation, day: date) -> None:
@@ -343,6 +354,17 @@ def revoke_stale_signing_links(organisations: Collection[int]) -> None:
     links.filter(signatures=None).update(revoked_at=timezone.now())
 
 
+def reopen_signing_links(keys: Collection[int]) -> None:
+    """Make revoked signing links work again, except those that a newer link has replaced."""
+    for link in SigningLink.objects.filter(pk__in=keys):
+        working = SigningLink.objects.filter(
+            membership=link.membership_id, campaign=link.campaign_id, revoked_at=None
+        )
+        if not working.exists():
+            link.revoked_at = None
+            link.save(update_fields=["revoked_at"])
+
+
 class RepresentativeService(TermService[Representative, Organisation]):
     """The service that designates, replaces and ends representatives.
 
@@ -397,6 +419,7 @@ class RepresentativeService(TermService[Representative, Organisation]):
     def after_change(self, row: Representative, user: User | None) -> None:
         revoke_stale_signing_links([row.organisation_id])
 
+    @transaction.atomic
     def end_with_membership(
         self, *, organisation: Organisation, on: date, user: User | None = None
     ) -> list[Representative]:
@@ -405,8 +428,8 @@ class RepresentativeService(TermService[Representative, Organisation]):
         Returns:
             The rows as they were before the change.
         """
-        with notify_holders_of_changes([organisation.pk], membership_ends_on=on):
-            return self.end_all(organisation=organisation, on=on, user=user)
+        notify_of_end(organisation, on)
+        return self.end_all(organisation=organisation, on=on, user=user)
 
     def get_warnings(self, *, organisation: Organisation, person: Person, start_on: date) -> list[str]:
         """Return the French warnings that staff should read before they designate a person."""

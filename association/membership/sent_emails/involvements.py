@@ -10,6 +10,7 @@ from django.utils.html import format_html
 
 from association.correspondence import access
 from association.correspondence.involvements import build_reference
+from association.involvements.events import ALL_EVENTS
 from association.involvements.registry import Involvement, Reading, Sentence, Topic, register
 from association.membership.services.messages import get_sent_messages
 from cms.backoffice.display import link_to_record, status_tag
@@ -35,6 +36,7 @@ class SentEmails(Involvement[Message]):
     organisation = ("recipient_id",)
     includes_sites = False
     start = "created_at"
+    unaffected_by = ALL_EVENTS
     last_date_label = "Dernier e-mail"
     absence_label = "Aucun e-mail envoyé"
 

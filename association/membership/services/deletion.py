@@ -10,7 +10,7 @@ from wagtail.log_actions import log
 
 from association.membership.models import CollegePeriod, Membership, MembershipEvent, SigningLink
 from association.membership.representatives.services import representatives
-from association.membership.services.memberships import lock_membership
+from association.membership.services.memberships import has_come_to_end, lock_membership
 from cms.backoffice.trash.services import copy_to_trash
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -60,13 +60,13 @@ def check_unused(membership: Membership) -> None:
 def delete_unused_membership(*, membership: Membership, user: User | None) -> None:
     """Move an unused membership to the trash, with its history.
 
-    If it has no end date, the terms of the organisation's representatives end today.
+    If it has not ended, the terms of the organisation's representatives end today.
 
     Raises:
         BusinessRuleError: The membership has been used.
     """
     check_unused(lock_membership(membership))
-    if membership.ended_on is None:
+    if not has_come_to_end(membership):
         representatives.end_with_membership(organisation=membership.organisation, on=today(), user=user)
     copy_to_trash(record=membership, user=user)
     log(membership, "wagtail.delete", user=user, deleted=True)

@@ -1,7 +1,8 @@
 """Bulk writes of the membership import, and their undoing.
 
 The rows have already been validated one by one (rules/import_rows.py), with the same rules as in the back
-office. This module saves their events and college periods, then recomputes the statuses.
+office. This module saves their events and college periods, then recomputes the statuses. What happens to a
+member on file, and a departure that is still to come, is entered as a life event instead.
 """
 
 from __future__ import annotations
@@ -9,23 +10,28 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from typing import TYPE_CHECKING, cast
 
 from django.core.exceptions import ObjectDoesNotExist
+from django.db.models import QuerySet
 from django.utils.dateparse import parse_datetime
 
-from association.membership.dues.services.leaving import cancel_later_dues
-from association.membership.models import CollegePeriod, Due, Membership, MembershipEvent, Signature
+from association.involvements.events import EventKind
+from association.life_events.models import LifeEvent
+from association.life_events.registry import get_event_type
+from association.life_events.services import record_event
+from association.life_events.undoing import cancel_event, check_can_undo, get_steps_to_undo
+from association.membership.models import CollegePeriod, Membership, MembershipEvent, Signature
 from association.membership.representatives.models import Representative
 from association.membership.representatives.services import representatives
-from association.membership.rules.lifecycle import ENDING_EVENTS, Status
+from association.membership.rules.lifecycle import DEPARTURE_EVENTS, ENDING_EVENTS, Status
 from association.membership.services.statuses import compute_statuses
 from association.merging.services.columns import deserialize_values, serialize_row
 from association.organisations.models import Organisation
-from cms.core.errors import BusinessRuleError
-from cms.core.modules import is_available
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError, get_refusal
 from cms.imports.attached_records import find_latest_references
 
 if TYPE_CHECKING:
@@ -82,8 +88,8 @@ class WrittenMembership:
     Attributes:
         snapshot: What an undo needs to restore, or None for a new membership.
         created: The primary keys of the created rows, by key of CHILD_MODELS. Its "under" and "attached"
-            entries record all the related rows, so that an undo can detect later changes. "cancelled_dues"
-            says that the end of the membership has cancelled dues, which an undo cannot restore.
+            entries record all the related rows, so that an undo can detect later changes. "life_events"
+            lists the events that the row has entered, which an undo takes back.
         audit_entries: The (action, {field: [old, new]}) audit log entries, as for the back-office actions.
     """
 
@@ -118,6 +124,8 @@ def write_memberships(plans: Sequence[MembershipPlan], *, user: User | None) -> 
     Raises:
         IntegrityError: A database constraint rejects a row.
     """
+    life_events = [_build_life_events(plan) for plan in plans]
+    plans = [_leave_out(plan, events) for plan, events in zip(plans, life_events, strict=True)]
     memberships = _get_or_create_memberships(plans)
     snapshots = [
         _make_snapshot(membership) if plan.membership else None
@@ -125,9 +133,9 @@ def write_memberships(plans: Sequence[MembershipPlan], *, user: User | None) -> 
     ]
     created: list[dict] = [defaultdict(list) for _ in plans]
     _add_events(plans, memberships, created, user)
-    _change_colleges(plans, memberships, created, snapshots)
+    _open_periods(plans, memberships, created)
     _refresh_statuses(memberships, created, snapshots)
-    with_cancelled_dues = _cancel_later_dues(plans, memberships, user)
+    entered = _record_life_events(memberships, life_events, user)
     _end_representatives(plans, memberships, snapshots, user)
     child_ids = _get_child_ids(memberships)
     attached = _get_other_references([membership.pk for membership in memberships])
@@ -137,11 +145,53 @@ def write_memberships(plans: Sequence[MembershipPlan], *, user: User | None) -> 
         related = {
             "under": child_ids[membership.pk],
             "attached": attached[membership.pk],
-            "cancelled_dues": membership in with_cancelled_dues,
+            "life_events": entered[membership.pk],
         }
         entries = list(_get_audit_entries(plan))
         written.append(WrittenMembership(membership, snapshot, created_ids | related, entries))
     return written
+
+
+def _build_life_events(plan: MembershipPlan) -> list[LifeEvent]:
+    """Return the unsaved change of college and departure of a plan, except a new membership's past."""
+    events = []
+    if plan.membership and plan.period:
+        details = {"college": plan.period["college"], "decision": plan.period["decision"]}
+        on = date.fromisoformat(plan.period["start_on"])
+        events.append(LifeEvent(kind=EventKind.COLLEGE, on=on, details=details))
+    for values in plan.events:
+        on = date.fromisoformat(values["on"])
+        if values["kind"] in DEPARTURE_EVENTS and (plan.membership or on > today()):
+            details = {"cause": values["kind"], "decision": values["decision"], "reason": values["reason"]}
+            events.append(LifeEvent(kind=EventKind.LEAVING, on=on, details=details))
+    return events
+
+
+def _leave_out(plan: MembershipPlan, life_events: Sequence[LifeEvent]) -> MembershipPlan:
+    """Return the part of a plan that is written in bulk."""
+    kinds = {event.kind for event in life_events}
+    if EventKind.COLLEGE in kinds:
+        plan = replace(plan, period=None)
+    if EventKind.LEAVING in kinds:
+        plan = replace(plan, events=[event for event in plan.events if event["kind"] not in DEPARTURE_EVENTS])
+    return plan
+
+
+def _record_life_events(
+    memberships: list[Membership], life_events: list[list[LifeEvent]], user: User | None
+) -> dict[int, list[int]]:
+    """Enter the events of each membership, and return their keys by that of the membership."""
+    entered = defaultdict(list)
+    for membership, events in zip(memberships, life_events, strict=True):
+        for event in events:
+            event.organisation = membership.organisation
+            try:
+                entered[membership.pk].append(record_event(event=event, user=user).pk)
+            except BusinessRuleError as error:
+                raise BusinessRuleError(f"« {membership} » : {error}") from None
+        if events:
+            membership.refresh_from_db(fields=[*STATUS_FIELDS, "updated_at"])
+    return entered
 
 
 def _get_or_create_memberships(plans: Sequence[MembershipPlan]) -> list[Membership]:
@@ -193,35 +243,21 @@ def _add_events(
     MembershipEvent.objects.bulk_create(events, batch_size=BULK_BATCH_SIZE)
 
 
-def _change_colleges(
-    plans: Sequence[MembershipPlan],
-    memberships: list[Membership],
-    created: list[dict],
-    snapshots: list[dict | None],
+def _open_periods(
+    plans: Sequence[MembershipPlan], memberships: list[Membership], created: list[dict]
 ) -> None:
-    """Close the current periods before opening the new ones, as a constraint forbids two open periods."""
-    moving_ids = [m.pk for plan, m in zip(plans, memberships, strict=True) if plan.period and plan.membership]
-    open_periods = {
-        p.membership_id: p for p in CollegePeriod.objects.filter(membership__in=moving_ids, end_on=None)
-    }
+    """Give each new membership its college."""
     opened = []
-    for plan, membership, snapshot, rows in zip(plans, memberships, snapshots, created, strict=True):
-        if not plan.period:
-            continue
-        start = date.fromisoformat(plan.period["start_on"])
-        if snapshot is not None and membership.pk in open_periods:
-            period = open_periods[membership.pk]
-            period.end_on = start
-            snapshot["reopened"].append(period.pk)
-        period = CollegePeriod(
-            membership=membership,
-            college_id=plan.period["college"],
-            start_on=start,
-            decision=plan.period["decision"],
-        )
-        rows["periods"].append(period)
-        opened.append(period)
-    CollegePeriod.objects.bulk_update(open_periods.values(), ["end_on"], batch_size=BULK_BATCH_SIZE)
+    for plan, membership, rows in zip(plans, memberships, created, strict=True):
+        if plan.period:
+            period = CollegePeriod(
+                membership=membership,
+                college_id=plan.period["college"],
+                start_on=date.fromisoformat(plan.period["start_on"]),
+                decision=plan.period["decision"],
+            )
+            rows["periods"].append(period)
+            opened.append(period)
     CollegePeriod.objects.bulk_create(opened, batch_size=BULK_BATCH_SIZE)
 
 
@@ -251,25 +287,13 @@ def _refresh_statuses(
     )
 
 
-def _cancel_later_dues(
-    plans: Sequence[MembershipPlan], memberships: list[Membership], user: User | None
-) -> list[Membership]:
-    """Cancel the dues that follow each existing membership that a row ends. Return those that had some."""
-    return [
-        membership
-        for plan, membership in zip(plans, memberships, strict=True)
-        if plan.membership and plan.ended_on and membership.ended_on and is_available(Due)
-        if cancel_later_dues(membership=membership, on=membership.ended_on, user=user)
-    ]
-
-
 def _end_representatives(
     plans: Sequence[MembershipPlan],
     memberships: list[Membership],
     snapshots: list[dict | None],
     user: User | None,
 ) -> None:
-    """End the terms of the representatives of each existing membership that a row ends."""
+    """End the terms of the representatives of each existing application that a row refuses."""
     for plan, membership, snapshot in zip(plans, memberships, snapshots, strict=True):
         if snapshot is not None and plan.ended_on and membership.ended_on:
             ended = representatives.end_with_membership(
@@ -307,14 +331,6 @@ def _get_audit_entries(plan: MembershipPlan) -> Iterator[tuple[str, dict[str, li
     for event in plan.events:
         changes = {name: [None, event[name]] for name in ("on", "decision", "reason") if event[name]}
         yield f"membership.{event['kind']}", changes
-    if plan.period and plan.membership:
-        yield (
-            "membership.change_college",
-            {
-                "college": [plan.period["before"] or None, plan.period["name"]],
-                "on": [None, plan.period["start_on"]],
-            },
-        )
 
 
 # Undoing an import.
@@ -343,13 +359,28 @@ def find_undo_blockers(written: Mapping[int, dict]) -> dict[int, str]:
     for pk, rows in child_ids.items():
         if rows != written[pk]["under"]:
             reasons[pk] = "l’adhésion de « {} » a été modifiée depuis."
-        elif written[pk].get("cancelled_dues"):
-            reasons[pk] = "la fin de l’adhésion de « {} » a annulé une cotisation."
+        elif written[pk].get("cancelled_dues") or not all(map(_can_undo, _get_life_events(written[pk]))):
+            reasons[pk] = "un changement de « {} » a eu des suites : annulez-le depuis sa fiche."
     return reasons
 
 
-def remove_additions(written: Sequence[MembershipToUndo]) -> list[UndoneMembership]:
+def _get_life_events(created: dict) -> QuerySet[LifeEvent]:
+    """Return the events that an import entered for a membership and that still stand, the last one first."""
+    events = LifeEvent.objects.filter(pk__in=created.get("life_events", ()))
+    return events.exclude(state=LifeEvent.State.CANCELLED).order_by("-pk")
+
+
+def _can_undo(event: LifeEvent) -> bool:
+    changes = get_event_type(event.kind).get_changes(event)
+    steps = get_steps_to_undo(event)
+    return not any(get_refusal(check_can_undo, step, changes[step.part], event.created_by) for step in steps)
+
+
+def remove_additions(written: Sequence[MembershipToUndo], *, user: User | None) -> list[UndoneMembership]:
     """Undo what an import saved. Return the deleted memberships, then the restored ones."""
+    for item in written:
+        for event in _get_life_events(item.created):
+            cancel_event(event=event, user=user)
     memberships = Membership.objects.select_related("organisation").in_bulk([item.pk for item in written])
     for name in ("signatures", "events", "periods"):
         rows = [row for item in written for row in item.created[name]]

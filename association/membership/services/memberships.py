@@ -7,7 +7,6 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.utils import timezone
 
 from association.membership.models import (
     College,
@@ -17,12 +16,21 @@ from association.membership.models import (
     MembershipEvent,
     Signature,
 )
-from association.membership.representatives.services import notify_of_suspension, representatives
-from association.membership.rules.lifecycle import ALLOWED_STATUSES_BY_EVENT, ENDING_EVENTS, EventKind
+from association.membership.representatives.services import (
+    notify_of_end,
+    notify_of_suspension,
+    representatives,
+)
+from association.membership.rules.lifecycle import (
+    ALLOWED_STATUSES_BY_EVENT,
+    DEPARTURE_EVENTS,
+    ENDING_EVENTS,
+    EventKind,
+)
 from association.membership.services.statuses import compute_statuses
 from association.organisations.models import Organisation, Partnership
 from cms.core import audit
-from cms.core.dated import check_not_future, get_last_day, has_ended
+from cms.core.dated import check_not_future, ends_after_q, get_last_day, has_ended, today
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -101,16 +109,16 @@ def sign_text(
         signatory: Empty for a text that an unknown person signed before the site existed.
 
     Raises:
-        BusinessRuleError: The membership has an end date, the version is already signed, or the date is in
+        BusinessRuleError: The membership has ended, the version is already signed, or the date is in
             the future or before the version was adopted.
     """
     membership = lock_membership(membership)
     check_not_future(signed_on, "Cette date")
-    check_no_end_date(membership)
+    check_not_ended(membership)
     if signed_on < text.adopted_on:
         raise BusinessRuleError(f"Ce texte n’a été adopté que le {text.adopted_on:%d/%m/%Y}.")
     if membership.signatures.filter(text=text).exists():
-        raise BusinessRuleError(f"« {membership} » a déjà signé : {text}.")
+        raise BusinessRuleError(f"« {membership} » a déjà signé : {text}.")
     signature = Signature.objects.create(
         membership=membership,
         text=text,
@@ -166,21 +174,25 @@ def reinstate(
 
 def resign(*, membership: Membership, on: date, reason: str = "", user: User | None = None) -> Membership:
     """End the membership at the member's request. The date may be in the future, such as the year's end."""
-    return _apply_event(membership, EventKind.RESIGNATION, on, reason=reason, user=user, allow_future=True)
+    return _apply_event(membership, EventKind.RESIGNATION, on, reason=reason, user=user)
 
 
-def exclude(
-    *, membership: Membership, on: date, reason: str, decision: str, user: User | None = None
+def end(
+    *,
+    membership: Membership,
+    kind: EventKind,
+    on: date,
+    reason: str = "",
+    decision: str = "",
+    user: User | None = None,
 ) -> Membership:
-    """End the membership by a decision of the network."""
-    return _apply_event(
-        membership, EventKind.EXCLUSION, on, reason=reason, decision=decision, user=user, allow_future=True
-    )
+    """End the membership by any kind of departure, such as an exclusion. The date may be in the future."""
+    return _apply_event(membership, kind, on, reason=reason, decision=decision, user=user)
 
 
 def dissolve(*, membership: Membership, on: date, reason: str = "", user: User | None = None) -> Membership:
     """End the membership of an organisation that ceases to exist."""
-    return _apply_event(membership, EventKind.DISSOLUTION, on, reason=reason, user=user, allow_future=True)
+    return _apply_event(membership, EventKind.DISSOLUTION, on, reason=reason, user=user)
 
 
 @transaction.atomic
@@ -194,46 +206,110 @@ def merge(
     """
     if into.pk == membership.organisation_id:
         raise BusinessRuleError("Une organisation ne peut pas fusionner avec elle-même.")
-    membership = _apply_event(membership, EventKind.MERGER, on, reason=reason, user=user, allow_future=True)
+    membership = _apply_event(membership, EventKind.MERGER, on, reason=reason, user=user)
     membership.merged_into = into
     membership.save(update_fields=["merged_into", "updated_at"])
     return membership
 
 
 @transaction.atomic
+def withdraw_end(*, ending: MembershipEvent, user: User | None = None) -> None:
+    """Take back the departure of a member, whether its day has come or not. See `check_can_resume()`."""
+    membership = lock_membership(ending.membership)
+    check_can_resume(membership)
+    membership.college_periods.filter(end_on=ending.on).update(end_on=None)
+    changes = {"on": [ending.on, None]}
+    audit.record(membership, "membership.withdraw_end", user=user, changes=changes)
+    ending.delete()
+    membership.merged_into = None
+    membership.save(update_fields=["merged_into"])
+    refresh_status(membership)
+
+
+def check_can_resume(membership: Membership) -> None:
+    """Raise BusinessRuleError if an organisation has joined again, or has become a site or a partner."""
+    organisation = membership.organisation
+    others = organisation.memberships.exclude(pk=membership.pk)
+    if others.filter(ends_after_q(membership.ended_on or today(), "ended_on")).exists():
+        raise BusinessRuleError(
+            f"« {organisation} » a adhéré de nouveau. Si c’était pour réparer cette erreur, cliquez d’abord "
+            "sur « Supprimer l’adhésion », sur sa fiche."
+        )
+    if not has_come_to_end(membership):
+        return
+    if organisation.parent:
+        raise BusinessRuleError(
+            f"« {organisation} » est devenue un site de « {organisation.parent} » : videz d’abord son champ "
+            "« Entité juridique »."
+        )
+    if organisation.partnerships.active().exists():
+        raise BusinessRuleError(
+            f"« {organisation} » est devenue partenaire du réseau : terminez d’abord le partenariat."
+        )
+
+
+@transaction.atomic
 def change_college(
     *, membership: Membership, college: College, on: date, decision: str = "", user: User | None = None
-) -> Membership:
-    """Move a membership to another college from a date: close the current period and open a new one.
+) -> CollegePeriod:
+    """Move a membership to another college from a date, which may be in the future, and return the period.
+
+    It lasts until the next change that is planned, or until the membership ends.
 
     Raises:
-        BusinessRuleError: The membership has an end date, the college is the same or is no longer in use, or
-            the date is in the future or not after the start of the current period.
+        BusinessRuleError: `check_can_change_college()` refuses.
     """
     membership = lock_membership(membership)
-    check_not_future(on, "Cette date")
-    check_no_end_date(membership)
-    current = _get_open_period(membership)
-    if current and current.college_id == college.pk:
-        raise BusinessRuleError(f"« {membership} » est déjà dans ce collège : {college}.")
-    if current and on <= current.start_on:
-        raise BusinessRuleError(
-            f"« {membership} » est dans le collège « {current.college} » depuis le "
-            f"{current.start_on:%d/%m/%Y} : choisissez une date ultérieure."
-        )
-    if not College.objects.filter(pk=college.pk, in_use=True).exists():
-        raise BusinessRuleError(f"Le collège « {college} » n’est plus en vigueur.")
+    check_can_change_college(membership, college, on)
+    current = get_college_period(membership, on)
+    end_on = current.end_on if current else membership.ended_on
     if current:
         current.end_on = on
         current.save(update_fields=["end_on"])
-    CollegePeriod.objects.create(membership=membership, college=college, start_on=on, decision=decision)
     audit.record(
         membership,
         "membership.change_college",
         user=user,
         changes={"college": [str(current.college) if current else None, str(college)], "on": [None, on]},
     )
-    return membership
+    return membership.college_periods.create(college=college, start_on=on, end_on=end_on, decision=decision)
+
+
+def check_can_change_college(membership: Membership, college: College, on: date) -> None:
+    """Raise BusinessRuleError unless a college is new and in use, and the date follows the last change."""
+    check_not_ended(membership)
+    if membership.ended_on and membership.ended_on <= on:
+        raise BusinessRuleError(f"Cette adhésion se termine avant, le {membership.last_day:%d/%m/%Y}.")
+    current = get_college_period(membership, max(on, today()))
+    if current and current.college_id == college.pk:
+        raise BusinessRuleError(f"« {membership} » est déjà dans ce collège : {college}.")
+    if current and on <= current.start_on:
+        raise BusinessRuleError(
+            f"« {membership} » est dans le collège « {current.college} » depuis le "
+            f"{current.start_on:%d/%m/%Y} : choisissez une date ultérieure."
+        )
+    if not College.objects.filter(pk=college.pk, in_use=True).exists():
+        raise BusinessRuleError(f"Le collège « {college} » n’est plus en vigueur.")
+
+
+@transaction.atomic
+def withdraw_college_change(*, period: CollegePeriod, user: User | None = None) -> None:
+    """Delete a period in a college. The one that it followed goes on in its place."""
+    membership = lock_membership(period.membership)
+    period = CollegePeriod.objects.select_related("college").get(pk=period.pk)
+    period.delete()
+    membership.college_periods.filter(end_on=period.start_on).update(end_on=period.end_on)
+    changes = {"college": [str(period.college), None], "on": [period.start_on, None]}
+    audit.record(membership, "membership.withdraw_college_change", user=user, changes=changes)
+
+
+def get_college_period(membership: Membership, on: date) -> CollegePeriod | None:
+    return membership.college_periods.active(on).select_related("college").first()
+
+
+def get_running_membership(organisation: Organisation, on: date) -> Membership | None:
+    """Return the membership or the application of an organisation that has not ended today, nor on a date."""
+    return organisation.memberships.filter(ends_after_q(max(on, today()), "ended_on")).first()
 
 
 def refresh_status(membership: Membership) -> Membership:
@@ -244,10 +320,10 @@ def refresh_status(membership: Membership) -> Membership:
     compute_statuses([membership])
     membership.save(update_fields=["status", "active_from", "ended_on", "updated_at"])
     if membership.ended_on:
-        open_periods = membership.college_periods.filter(end_on__isnull=True)
+        later_periods = membership.college_periods.filter(ends_after_q(membership.ended_on))
         # A period lasts at least one day, so one that would start on or after the end date is deleted.
-        open_periods.filter(start_on__gte=membership.ended_on).delete()
-        open_periods.update(end_on=membership.ended_on)
+        later_periods.filter(start_on__gte=membership.ended_on).delete()
+        later_periods.update(end_on=membership.ended_on)
     return membership
 
 
@@ -260,42 +336,46 @@ def _apply_event(
     reason: str = "",
     decision: str = "",
     user: User | None = None,
-    allow_future: bool = False,
 ) -> Membership:
-    """Add an event, provided that the status allows it and that it is not dated before the last event.
+    """Add an event that `check_can_add_event()` allows.
 
-    An event that ends a membership or an application also ends the terms of its representatives.
+    A refusal ends the terms of the representatives. A departure only tells them: its life event ends their
+    terms on the day, so that nothing is blocked until then.
     """
     membership = lock_membership(membership)
-    if not allow_future:
-        check_not_future(on, "Cette date")
-    check_event_allowed(membership, kind)
-    last_event = membership.events.order_by("-on", "-id").first()
-    if last_event and on < last_event.on:
-        raise BusinessRuleError(
-            f"Le dernier événement de cette adhésion ({last_event.get_kind_display().lower()}) est du "
-            f"{last_event.on:%d/%m/%Y} : la date ne peut pas être plus ancienne."
-        )
-    if kind in ENDING_EVENTS and membership.active_from and on <= membership.active_from:
-        raise BusinessRuleError(
-            f"Membre depuis le {membership.active_from:%d/%m/%Y} : la date de fin doit être postérieure."
-        )
-    if kind in ENDING_EVENTS:
-        _check_end_not_before_college(membership, on)
+    check_can_add_event(membership, kind, on)
+    if kind in DEPARTURE_EVENTS:
+        notify_of_end(membership.organisation, on)
+    elif kind in ENDING_EVENTS:
         representatives.end_with_membership(organisation=membership.organisation, on=on, user=user)
     _add_event(membership, kind, on, reason=reason, decision=decision, user=user)
     return refresh_status(membership)
 
 
-def _get_open_period(membership: Membership) -> CollegePeriod | None:
-    return membership.college_periods.select_related("college").filter(end_on__isnull=True).first()
+def check_can_add_event(membership: Membership, kind: EventKind, on: date) -> None:
+    """Raise BusinessRuleError unless the status allows an event, and its date follows what has happened.
 
-
-def _check_end_not_before_college(membership: Membership, on: date) -> None:
-    current = _get_open_period(membership)
+    Only a departure may be in the future.
+    """
+    if kind not in DEPARTURE_EVENTS:
+        check_not_future(on, "Cette date")
+    check_event_allowed(membership, kind)
+    last_event = membership.events.exclude(kind__in=DEPARTURE_EVENTS).order_by("-on", "-id").first()
+    if last_event and on < last_event.on:
+        raise BusinessRuleError(
+            f"Le dernier événement de cette adhésion ({last_event.get_kind_display().lower()}) est du "
+            f"{last_event.on:%d/%m/%Y} : la date ne peut pas être plus ancienne."
+        )
+    if kind not in ENDING_EVENTS:
+        return
+    if membership.active_from and on <= membership.active_from:
+        raise BusinessRuleError(
+            f"Membre depuis le {membership.active_from:%d/%m/%Y} : la date de fin doit être postérieure."
+        )
+    current = get_college_period(membership, today())
     if current and on < current.start_on:
         raise BusinessRuleError(
-            f"Dans le collège « {current.college} » depuis le {current.start_on:%d/%m/%Y} : la date de fin "
+            f"Dans le collège « {current.college} » depuis le {current.start_on:%d/%m/%Y} : la date de fin "
             "doit être postérieure."
         )
 
@@ -331,20 +411,28 @@ def lock_membership(membership: Membership) -> Membership:
 
 
 def check_event_allowed(membership: Membership, kind: EventKind) -> None:
-    """Raise BusinessRuleError if a membership has an end date, or its status does not allow an event."""
-    check_no_end_date(membership)
+    """Raise BusinessRuleError if a membership has ended, would end twice, or is in the wrong status."""
+    check_not_ended(membership)
+    if kind in ENDING_EVENTS and membership.ended_on:
+        raise BusinessRuleError(
+            f"Cette adhésion se termine déjà le {membership.last_day:%d/%m/%Y} : corrigez ou annulez d’abord "
+            "ce changement prévu, sur la fiche de l’organisation."
+        )
     if membership.status not in ALLOWED_STATUSES_BY_EVENT[kind]:
         raise BusinessRuleError(
             f"{kind.label} impossible : « {membership} » est au statut « {membership.get_status_display()} »."
         )
 
 
-def check_no_end_date(membership: Membership) -> None:
-    """Raise BusinessRuleError if a membership has ended, or is already due to end."""
-    if not membership.ended_on:
-        return
-    verb = "est terminée depuis" if membership.ended_on <= timezone.localdate() else "se termine déjà"
-    raise BusinessRuleError(f"Cette adhésion {verb} le {membership.last_day:%d/%m/%Y}.")
+def has_come_to_end(membership: Membership) -> bool:
+    """Return whether the last day of a membership is past. Its stored status may follow some hours later."""
+    return membership.ended_on is not None and membership.ended_on <= today()
+
+
+def check_not_ended(membership: Membership) -> None:
+    """Raise BusinessRuleError if a membership has ended. An end that is only planned prevents nothing."""
+    if has_come_to_end(membership):
+        raise BusinessRuleError(f"Cette adhésion est terminée depuis le {membership.last_day:%d/%m/%Y}.")
 
 
 @transaction.atomic
@@ -353,7 +441,7 @@ def set_territorial_network(
 ) -> None:
     """Record the territorial network through which a member joined. An empty name means directly."""
     row = lock_membership(membership)
-    check_no_end_date(row)
+    check_not_ended(row)
     if row.territorial_network != territorial_network:
         audit.record(
             row,

@@ -3,6 +3,7 @@
 from django.db.models import QuerySet
 from django.urls import reverse
 
+from association.involvements.events import ORGANISATION_EVENTS
 from association.involvements.registry import Involvement, Reading, Sentence, Topic, register
 from association.membership.document_kinds import CERTIFICATE, YEAR_STATEMENT
 from association.membership.year_statement.editions import ISSUE_PERMISSION, Edition
@@ -21,6 +22,7 @@ class IssuedStatements(Involvement[IssuedDocument]):
     organisation = ("object_id",)
     includes_sites = False
     start = "issued_on"
+    unaffected_by = ORGANISATION_EVENTS
 
     def get_rows(self) -> QuerySet[IssuedDocument]:
         return IssuedDocument.objects.filter(

@@ -1,9 +1,17 @@
 """Services for the contacts of an organisation."""
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
 from django.db import transaction
 
 from association.organisations.models import Organisation, OrganisationContact
+from cms.core import audit
 from cms.core.cleaners import canonical_email
+
+if TYPE_CHECKING:
+    from django.contrib.auth.models import _User as User
 
 
 @transaction.atomic
@@ -40,3 +48,35 @@ def set_billing_email(*, organisation: Organisation, email: str) -> None:
         contact = add_contact(organisation=organisation, role=role, email=email)
         if first:
             contacts.filter(pk=contact.pk).update(sort_order=first.sort_order)
+
+
+@transaction.atomic
+def set_contact_email(*, contact: OrganisationContact, email: str, name: str, user: User | None) -> None:
+    """Give a contact another address and name, or none.
+
+    The contact is deleted if its role is left without an address, if nothing names it any more, or if another
+    contact already has that role and that address.
+    """
+    organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=contact.organisation_id)
+    others = OrganisationContact.objects.filter(organisation=organisation).exclude(pk=contact.pk)
+    contact.email = email
+    contact.name = name
+    if contact.role:
+        is_kept = bool(email) and not others.filter(role=contact.role, email__iexact=email).exists()
+    else:
+        is_kept = bool(str(contact))
+    if is_kept:
+        contact.save(update_fields=["email", "name"])
+    else:
+        contact.delete()
+    action = "organisations.change_contact" if is_kept else "organisations.remove_contact"
+    audit.record(organisation, action, user=user)
+
+
+@transaction.atomic
+def set_general_email(*, organisation: Organisation, email: str, user: User | None) -> None:
+    """Replace an organisation's own address, or remove it if `email` is ""."""
+    organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
+    audit.record(organisation, "wagtail.edit", user=user, changes={"email": [organisation.email, email]})
+    organisation.email = email
+    organisation.save(update_fields=["email", "updated_at"])

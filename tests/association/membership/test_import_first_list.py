@@ -5,7 +5,7 @@ from django.utils import timezone
 
 from association.membership.models import College, Due, Membership
 from association.membership.representatives.models import Representative
-from association.membership.services.life_events import guess_director
+from association.membership.services.directors import guess_director
 from association.organisations.models import Organisation, OrganisationContact
 from association.organisations.services.contacts import add_contact
 from association.people.models import Affiliation, Person

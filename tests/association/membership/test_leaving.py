@@ -1,75 +1,66 @@
-"""Tests of resignation and exclusion."""
+"""Tests of the screens of a departure and of an absorption."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from association.finance.models import Invoice
+from association.involvements.events import EventKind
+from association.life_events.undoing import correct_event
+from association.membership.dues.services.arrears import get_voting_right
 from association.membership.leaving.models import Resignation
-from association.membership.services import memberships
 from cms.backoffice.roles import Role
-from cms.core.errors import BusinessRuleError
-from cms.mail.models import Message
-from tests import factories
-from tests.association.membership.test_resignature import make_represented_member
+from tests.association.finance.factories import pay
+from tests.association.finance.rows import ago
+from tests.association.life_events.helpers import build_event, enter_event
+from tests.association.membership import dues_factories
+from tests.association.membership.rows import create_membership
 from tests.cms.backoffice.helpers import get_html
-from tests.factories import today
-from tests.shared_fixtures import shared_fixture
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("blank_invoices")]
 
 
-@shared_fixture
-def member():
-    return make_represented_member("Association Alpha", address="alpha@essais.invalid")
+def test_reason_of_an_exclusion_is_kept_from_readers(backoffice_client, staff_client):
+    hospital = create_membership().organisation
+    details = {"cause": "exclusion", "decision": "CA du 3 mai", "reason": "Manquement répété"}
+    enter_event(EventKind.LEAVING, hospital, details=details)
+    url = hospital.get_backoffice_url()
+    assert "Manquement répété" in get_html(backoffice_client.get(url))
+    assert "Manquement répété" not in get_html(staff_client(Role.GOVERNANCE_SECRETARY).get(url))
 
 
-def test_exclusion_needs_a_decision_and_keeps_its_reason_from_readers(
-    backoffice_client, staff_client, member
-):
-    url = reverse("membership:end", args=[member.pk])
-    data = {
-        "cause": "exclusion",
-        "on": f"{today() - timedelta(days=1):%d/%m/%Y}",
-        "reason": "Manquement répété",
-    }
-    assert list(backoffice_client.post(url, data).context["form"].errors) == ["decision"]
-    page = get_html(backoffice_client.post(url, data | {"decision": "CA du 3 mai"}, follow=True))
-    member.refresh_from_db()
-    assert (member.status, member.ended_on) == ("excluded", today())
-    assert "Manquement répété" in page
-    reader = staff_client(Role.GOVERNANCE_SECRETARY)
-    assert "Manquement répété" not in get_html(reader.get(member.get_backoffice_url()))
-    assert not Message.objects.filter(text__contains="Manquement").exists()
-
-
-def test_candidate_cannot_be_excluded():
-    with pytest.raises(BusinessRuleError, match="Radiation impossible"):
-        memberships.exclude(
-            membership=factories.create_candidate(), on=today(), reason="Motif", decision="CA"
-        )
-
-
-def resignation_data(**changes):
-    days = {
-        "letter_date": today() - timedelta(days=4),
-        "received_on": today(),
-        "on": today() - timedelta(days=1),
-    }
-    days = {name: f"{day:%d/%m/%Y}" for name, day in (days | changes).items()}
-    return days | {"cause": "resignation", "signatory": "Anne Petit", "capacity": "Directrice", "reason": ""}
-
-
-def test_resignation_stores_uploaded_letter(backoffice_client, member):
-    data = resignation_data() | {"letter": SimpleUploadedFile("lettre.pdf", b"%PDF-1.4 lettre")}
-    response = backoffice_client.post(reverse("membership:end", args=[member.pk]), data)
-    assert response.status_code == 302, response.context["form"].errors
-    member.refresh_from_db()
-    assert member.status == "resigned"
-    detail = get_html(backoffice_client.get(member.get_backoffice_url()))
-    assert "Anne Petit, Directrice" in detail
+def test_letter_is_attached_to_a_resignation_and_outlasts_its_correction(backoffice_client):
+    member = create_membership()
+    details = {"cause": "resignation", "received_on": ago(0).isoformat(), "signatory": "Anne Petit"}
+    event = enter_event(EventKind.LEAVING, member.organisation, on=ago(-30), details=details)
+    url = reverse("membership:joindre-lettre", args=[member.pk])
+    assert url in get_html(backoffice_client.get(member.get_backoffice_url()))
+    letter = SimpleUploadedFile("lettre.pdf", b"%PDF-1.4 lettre")
+    assert backoffice_client.post(url, {"letter": letter}).status_code == 302
+    corrected = build_event(EventKind.LEAVING, member.organisation, on=ago(-60), details=details)
+    correct_event(event=event, corrected=lambda: corrected, user=None)
     scan = backoffice_client.get(
         reverse("membership:resignation_letter", args=[Resignation.objects.get().pk])
     )
     assert b"".join(scan.streaming_content).startswith(b"%PDF")
+
+
+def test_merger_invoices_the_balance_to_the_absorbing_organisation(backoffice_client):
+    due = dues_factories.create_called_due(year=2025, on=date(2025, 1, 6))
+    into = create_membership().organisation
+    pay(due.invoice, amount=20)
+    enter_event(EventKind.ABSORPTION, due.membership.organisation, new_organisation=into, on=date(2025, 7, 1))
+    unpaid = Invoice.objects.unpaid().get()
+    assert (unpaid.organisation, unpaid.outstanding) == (into, 100)
+    assert str(due.membership) in unpaid.subject
+    assert "Solde repris par" in get_html(
+        backoffice_client.get(due.membership.organisation.get_backoffice_url())
+    )
+    listed = backoffice_client.get(reverse("due:index"), {"q": str(into)})
+    assert "Débiteur" in listed.text and list(listed.context_data["object_list"]) == [due]
+    export = backoffice_client.get(reverse("due:index"), {"export": "csv"}).getvalue().decode()
+    assert f"{into};{into.reference}" in export
+    assert get_voting_right(organisation=into, on=unpaid.due_on + timedelta(days=1)).overdue
+    assert unpaid.number in get_html(backoffice_client.get(due.get_backoffice_url()))

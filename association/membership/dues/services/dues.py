@@ -519,7 +519,7 @@ def lift_exemption(*, due: Due, user: User | None = None) -> Due:
     """Revoke an exemption, so that the full amount is to call. A cancelled call stays in the ledger.
 
     Raises:
-        BusinessRuleError: The due is not exempt, or was transferred to another organisation.
+        BusinessRuleError: `check_exempt()` refuses.
     """
     due = lock_due(due)
     check_exempt(due)
@@ -552,10 +552,10 @@ def check_exemptible(due: Due) -> None:
 
 
 def check_exempt(due: Due) -> None:
-    """Raise BusinessRuleError if a due is not exempt, or was transferred to another organisation."""
+    """Raise BusinessRuleError if a due is not exempt, or was transferred in a merger that still stands."""
     if due.state != DueState.EXEMPT:
         raise BusinessRuleError(f"« {due} » n’est pas exonérée.")
-    if due.transferred_to:
+    if due.transferred_to and due.membership.merged_into_id:
         raise BusinessRuleError(f"« {due} » a été facturée à « {due.transferred_to} » après la fusion.")
 
 

@@ -16,7 +16,7 @@ from association.finance.rules import Source
 from association.finance.services.invoices import Customer, check_can_invoice, issue_invoice, write_off
 from association.finance.services.payments import carry_payment_over
 from association.finance.services.transfers import transfer_balance
-from association.membership.dues.rules import prorate
+from association.membership.dues.rules import ProRata, prorate
 from association.membership.dues.services import dues
 from association.membership.dues.services.years import is_called
 from association.membership.models import Due, Membership
@@ -31,14 +31,15 @@ if TYPE_CHECKING:
 
 
 class UnpaidDuesOutcome(TextChoices):
-    KEEP = "keep", "Elles restent dues"
-    PRO_RATA = "pro_rata", "Réduire celle de l’année de départ au prorata des jours d’adhésion"
-    WRITE_OFF = "write_off", "Les abandonner (passage en perte)"
+    KEEP = "keep", "Reste due"
+    PRO_RATA = "pro_rata", "Est réduite au prorata des jours d’adhésion"
+    WRITE_OFF = "write_off", "Est abandonnée"
 
 
-def get_unpaid_dues(membership: Membership) -> QuerySet[Due]:
+def get_unpaid_dues(organisation: Organisation) -> QuerySet[Due]:
     """Return the dues that a member has to pay, called or not, oldest first. A merger may have added some."""
-    is_debtor = Q(invoice__organisation=membership.organisation_id) | Q(invoice=None, membership=membership)
+    to_call = Due.objects.filter(membership__organisation=organisation).to_call()
+    is_debtor = Q(invoice__organisation=organisation) | Q(pk__in=to_call.values("pk"))
     return (
         Due.objects.filter(is_debtor).with_balance().filter(outstanding_sum__gt=Decimal(0)).order_by("year")
     )
@@ -63,62 +64,48 @@ def get_unprepared_dues(membership: Membership) -> list[Due]:
 
 
 @transaction.atomic
-def settle_unpaid_dues(
-    *,
-    membership: Membership,
-    outcome: str,
-    on: date,
-    into: Organisation | None = None,
-    user: User | None = None,
+def settle_due(
+    *, due: Due, outcome: str, on: date, into: Organisation | None = None, user: User | None = None
 ) -> None:
-    """Apply an UnpaidDuesOutcome to the dues of a membership that is about to end.
+    """Apply an UnpaidDuesOutcome to a due of a membership that is about to end.
 
-    Whatever the outcome, the dues that it was never asked are prepared, those of the years that begin after
-    it are cancelled, and what it has overpaid in dues settles the others. A pro rata leaves earlier years as
-    they are. A due that was never called is exempted instead of written off, since it is not in the ledger.
+    What the member has overpaid in dues settles it first. A pro rata leaves an earlier year as it is. A due
+    that was never called is exempted instead of written off, since it is not in the ledger.
 
     Args:
         on: The first day after the membership.
         into: The absorbing organisation. It is invoiced for what stays owed, if the network can invoice.
     """
-    last_day = get_last_day(on)
-    for due in get_unprepared_dues(membership):
-        if due.year <= last_day.year:
-            dues.prepare_member_due(membership=membership, year=due.year, user=user)
-    cancel_later_dues(membership=membership, on=on, user=user)
-    if outcome == UnpaidDuesOutcome.PRO_RATA:
-        _prorate_last_year(membership, on, user)
-    for due in get_unpaid_dues(membership):
-        due = _apply_credit(due, user)
-        if not due.outstanding:
-            continue
-        if outcome == UnpaidDuesOutcome.WRITE_OFF:
-            _abandon(due, _describe_end(on), user)
-        elif into and not get_refusal(check_can_invoice):
-            _transfer(due, into, user)
+    due = dues.lock_due(due)
+    share = get_last_share(due, on) if outcome == UnpaidDuesOutcome.PRO_RATA else None
+    if share and share.amount < due.net_amount:
+        dues.reduce_due(due=due, amount=share.amount, reason=share.reason, user=user)
+    due = _apply_credit(due, user)
+    if not due.outstanding:
+        return
+    if outcome == UnpaidDuesOutcome.WRITE_OFF:
+        _abandon(due, _describe_end(on), user)
+    elif into and not get_refusal(check_can_invoice):
+        _transfer(due, into, user)
+
+
+def get_last_share(due: Due, on: date) -> ProRata | None:
+    """Return the pro rata of a due for a membership that ends on the eve of `on`, if it is of that year."""
+    if due.year != get_last_day(on).year or due.transferred_to:
+        return None
+    return prorate(due.amount, due.year, due.membership.active_from, on)
 
 
 @transaction.atomic
-def cancel_later_dues(*, membership: Membership, on: date, user: User | None = None) -> list[Due]:
-    """Cancel and return the dues of the years that begin after a membership, whose end is the eve of `on`."""
-    later = map(dues.lock_due, membership.dues.filter(year__gt=get_last_day(on).year))
-    return [
+def cancel_later_due(*, due: Due, on: date, user: User | None = None) -> None:
+    """Cancel the due of a year that begins after a membership, whose end is the eve of `on`."""
+    due = dues.lock_due(due)
+    if not get_refusal(dues.check_reducible, due):
         dues.reduce_due(due=due, amount=ZERO_EUROS, reason=_describe_end(on), user=user)
-        for due in later
-        if not get_refusal(dues.check_reducible, due)
-    ]
 
 
 def _describe_end(on: date) -> str:
     return f"Fin de l’adhésion le {get_last_day(on):%d/%m/%Y}"
-
-
-def _prorate_last_year(membership: Membership, on: date, user: User | None) -> None:
-    unpaid = get_unpaid_dues(membership).filter(membership=membership, year=get_last_day(on).year)
-    for due in map(dues.lock_due, unpaid):
-        share = prorate(due.amount, due.year, membership.active_from, on)
-        if share.amount < due.net_amount:
-            dues.reduce_due(due=due, amount=share.amount, reason=share.reason, user=user)
 
 
 def _apply_credit(due: Due, user: User | None) -> Due:

@@ -23,7 +23,7 @@ from association.membership.models import (
 )
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
-from association.membership.services.memberships import lock_membership, sign_text
+from association.membership.services.memberships import has_come_to_end, lock_membership, sign_text
 from association.people.models import Person, PersonEmail, User
 from association.people.organisation_links import send_copies
 from cms.core import audit
@@ -215,8 +215,8 @@ def check_can_send_link(membership: Membership) -> SigningRecipient:
 
 
 def check_awaiting_signatures(membership: Membership) -> None:
-    """Raise BusinessRuleError unless a membership is admitted, not yet active, and has no end date."""
-    if membership.ended_on or membership.status != Status.ADMITTED:
+    """Raise BusinessRuleError unless a membership is admitted, not yet active, and has not ended."""
+    if has_come_to_end(membership) or membership.status != Status.ADMITTED:
         raise BusinessRuleError(
             "Le lien de signature ne peut être envoyé qu’à une organisation admise à qui il manque une "
             "signature."

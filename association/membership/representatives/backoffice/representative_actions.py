@@ -4,6 +4,7 @@ from django import forms
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.involvements.events import EventKind
 from association.membership.representatives.models import Representative
 from association.membership.representatives.services import representatives
 from association.people.backoffice import term_actions
@@ -88,14 +89,13 @@ class ReplaceRepresentativeView(term_actions.BaseReplaceTermView):
         return super().get_context_data(**kwargs) | {"missing_prerequisite": self.describe_director_change()}
 
     def describe_director_change(self) -> str:
-        """Return a sentence that leads to the action that also hands over the post and the mailbox, or ""."""
-        membership = self.object.organisation.memberships.open().first()
-        if membership is None:
-            return ""
+        """Return a sentence that leads to the action that also hands over the post and the mailbox."""
+        query = {"evenement": EventKind.DIRECTOR}
+        url = reverse("life_event_organisation", args=[self.object.organisation_id], query=query)
         return format_html(
             "Si la direction change, choisissez plutôt « {} » : le poste, le mandat et la boîte e-mail "
             "passent alors au successeur.",
-            link_if_allowed(reverse("membership:direction", args=[membership.pk]), "Changer de direction"),
+            link_if_allowed(url, "Changer de direction"),
         )
 
     def get_consequences(self):

@@ -10,23 +10,28 @@ from association.finance.bank.services import match_lines
 from association.finance.customer_accounts import Account
 from association.finance.models import FinanceSettings, Invoice
 from association.finance.services.payments import cancel_payment
+from association.involvements.events import EventKind
+from association.life_events.plans import plan_event
+from association.life_events.services import Choice, apply_due_events, record_event
+from association.life_events.undoing import cancel_event
 from association.membership.dues.services.arrears import get_voting_right
-from association.membership.dues.services.dues import call_due, reduce_due, reissue_call
+from association.membership.dues.services.dues import call_due, lift_exemption, reduce_due, reissue_call
 from association.membership.dues.services.leaving import (
-    cancel_later_dues,
     get_unpaid_dues,
     get_unprepared_dues,
-    settle_unpaid_dues,
     transfer_due,
 )
-from association.membership.models import Due, Membership
+from association.membership.models import Due
+from association.people.models import User
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.finance.factories import pay, set_finance_settings
 from tests.association.finance.rows import create_line
+from tests.association.life_events.helpers import build_event
 from tests.association.membership.dues_factories import create_rate, reload_due
 from tests.association.membership.rows import create_due, create_membership
+from tests.clock import advance_clock
 from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
 
@@ -50,10 +55,36 @@ def get_sums(due):
     return due.net_amount, due.paid, due.outstanding
 
 
+def leave(membership, outcome="keep", on=JULY, into=None):
+    """End a membership with this outcome for each due that can have it, and return the event."""
+    event = build_event(
+        EventKind.ABSORPTION if into else EventKind.LEAVING,
+        membership.organisation,
+        on=on,
+        new_organisation=into,
+    )
+    user = User.objects.filter(is_superuser=True).first() or factories.UserFactory(is_superuser=True)
+    choices = {
+        item.key: Choice(outcome)
+        for item in plan_event(event, user)
+        if item.involvement_code.endswith("_due") and outcome in [option.code for option in item.outcomes]
+    }
+    return record_event(event=event, user=user, choices=choices)
+
+
+def undo(event):
+    """Take an event back, and return what it says is left to correct."""
+    return [step.refusal for step in cancel_event(event=event, user=event.created_by)]
+
+
+def get_money_actions(effects):
+    return [action for action in effects.actions if action.startswith("finance.") or action.endswith("_due")]
+
+
 def absorb(membership, outcome="keep"):
     """Settle the dues of a member for its merger into a new member, and return that one."""
     absorber = create_membership()
-    settle_unpaid_dues(membership=membership, outcome=outcome, on=JULY, into=absorber.organisation)
+    leave(membership, outcome=outcome, on=JULY, into=absorber.organisation)
     return absorber
 
 
@@ -61,7 +92,7 @@ def test_unpaid_dues_are_those_of_the_member_that_have_a_balance(member):
     unpaid = create_due(member)
     create_due(member, 0, 2020)
     create_due(create_membership())
-    assert list(get_unpaid_dues(member)) == [unpaid]
+    assert list(get_unpaid_dues(member.organisation)) == [unpaid]
 
 
 @pytest.mark.parametrize(
@@ -78,7 +109,7 @@ def test_unpaid_dues_are_those_of_the_member_that_have_a_balance(member):
 def test_uncalled_dues_are_kept_reduced_or_exempted_and_later_years_are_not_owed(member, outcome, on, owed):
     for year in (2024, 2025, 2026):
         create_due(member, 365, year)
-    settle_unpaid_dues(membership=member, outcome=outcome, on=on)
+    leave(member, outcome=outcome, on=on)
     assert [due.amount - due.reduction for due in Due.objects.order_by("year")] == owed
     assert not Invoice.objects.exists()
 
@@ -86,29 +117,28 @@ def test_uncalled_dues_are_kept_reduced_or_exempted_and_later_years_are_not_owed
 def test_pro_rata_never_raises_a_due_and_keeping_invoices_nobody(member):
     due = create_due(member, 365, 2025, reduction=184, reduction_reason="Geste")
     with record_effects() as effects:
-        for outcome in ("pro_rata", "keep"):
-            settle_unpaid_dues(membership=member, outcome=outcome, on=JULY)
-    assert (reload_due(due).outstanding, effects.actions) == (181, [])
+        leave(member, outcome="pro_rata", on=JULY)
+    assert (reload_due(due).outstanding, get_money_actions(effects)) == (181, [])
 
 
-def test_pro_rata_leaves_the_year_of_arrival_whole(member):
-    member.active_from = date(2024, 7, 1)
+def test_pro_rata_leaves_the_year_of_arrival_whole():
+    member = create_membership(since=date(2024, 7, 1))
     due = create_due(member, 365, 2024)
-    settle_unpaid_dues(membership=member, outcome="pro_rata", on=JULY)
+    leave(member, outcome="pro_rata", on=JULY)
     assert reload_due(due).outstanding == 365
 
 
 def test_uncalled_due_is_invoiced_to_the_absorbing_organisation(member):
     due = create_due(member, 365, 2025)
     into = factories.OrganisationFactory()
-    settle_unpaid_dues(membership=member, outcome="keep", on=JULY, into=into)
+    leave(member, outcome="keep", on=JULY, into=into)
     assert (reload_due(due).transferred_to, Invoice.objects.get().total) == (into, 365)
 
 
 def test_called_due_is_written_off_without_an_email(member, called):
     with record_effects() as effects:
-        settle_unpaid_dues(membership=member, outcome="write_off", on=JULY)
-    assert (reload_due(called).state, effects.actions, effects.emails) == (
+        leave(member, outcome="write_off", on=JULY)
+    assert (reload_due(called).state, get_money_actions(effects), effects.emails) == (
         "written_off",
         ["finance.write_off"],
         [],
@@ -121,12 +151,12 @@ def test_balance_is_cancelled_on_the_call_and_invoiced_to_the_absorbing_organisa
     if paid:
         pay(called.invoice, amount=paid)
     with record_effects() as effects:
-        settle_unpaid_dues(membership=member, outcome="keep", on=JULY, into=into)
+        leave(member, outcome="keep", on=JULY, into=into)
     unpaid = Invoice.objects.unpaid().get()
     assert (unpaid.organisation, unpaid.total, unpaid.due) == (into, 365 - paid, called)
     due = reload_due(called)
     assert (due.debtor, due.reduction, *get_sums(due)) == (into, 0, 365, paid, 365 - paid)
-    assert (effects.actions[-1], effects.emails) == (
+    assert (get_money_actions(effects)[-1], effects.emails) == (
         "membership.call_due",
         [("finance.invoice", "compta@chu.invalid")],
     )
@@ -146,7 +176,6 @@ def test_transferred_due_follows_its_first_call_and_a_second_merger(member, call
 def test_cheque_that_returns_after_the_merger_is_asked_of_the_absorber(member, called, paid_by_absorber):
     cheque = pay(called.invoice, amount=65)
     into = absorb(member).organisation
-    Membership.objects.filter(pk=member.pk).update(merged_into=into, ended_on=JULY)
     if paid_by_absorber:
         pay(reload_due(called).invoice)
     cancel_payment(payment=cheque, reason="Chèque impayé")
@@ -196,7 +225,7 @@ def test_transferred_due_that_chorus_pro_rejects_is_issued_again_to_the_absorber
 def test_transferred_due_is_not_income_of_a_later_year(member):
     call_due(due=create_due(member), send=False)
     into = factories.OrganisationFactory()
-    settle_unpaid_dues(membership=member, outcome="keep", on=date(today().year + 1, 1, 1), into=into)
+    leave(member, outcome="keep", on=today(), into=into)
     assert Invoice.objects.unpaid().get().organisation == into
     assert not any(ClosingView(year=today().year).get_sums().values())
 
@@ -204,14 +233,14 @@ def test_transferred_due_is_not_income_of_a_later_year(member):
 @pytest.mark.parametrize(("on", "owed"), [(date(2026, 1, 1), 0), (date(2026, 1, 2), 400)])
 def test_year_is_cancelled_only_if_the_member_had_left_before_its_first_day(member, called, on, owed):
     later = create_due(member, 400, 2026)
-    cancel_later_dues(membership=member, on=on)
+    leave(member, outcome="keep", on=on)
     assert [reload_due(due).outstanding for due in (called, later)] == [365, owed]
 
 
 def test_later_year_is_cancelled_and_its_payment_settles_what_stays_owed(member, called):
     later = call_due(due=create_due(member, 400, 2026), send=False)
     pay(later.invoice)
-    settle_unpaid_dues(membership=member, outcome="write_off", on=date(2026, 1, 1))
+    leave(member, outcome="write_off", on=date(2026, 1, 1))
     assert [get_sums(due) for due in (called, later)] == [(365, 365, 0), (0, 0, 0)]
     assert Account.of_dues().credit == 35
 
@@ -221,7 +250,7 @@ def test_due_that_was_never_prepared_is_settled_like_the_others(outcome, owed):
     year = today().year
     member = create_membership(since=date(year, 10, 1))
     create_rate(member.college_periods.get().college, 365, year)
-    settle_unpaid_dues(membership=member, outcome=outcome, on=date(year + 1, 1, 1))
+    leave(member, outcome=outcome, on=date(year + 1, 1, 1))
     due = reload_due(member.dues.get())
     assert (due.year, round(due.outstanding), due.invoice) == (year, owed, None)
 
@@ -234,15 +263,13 @@ def test_last_year_is_unprepared_if_it_had_a_call_and_no_year_after_the_end_is_p
     newcomer = create_membership(since=date(year, 1, 1))
     create_due(create_membership(), year=year - 1, call={})
     assert [len(get_unprepared_dues(row)) for row in (member, newcomer)] == [2, 1]
-    settle_unpaid_dues(membership=member, outcome="keep", on=date(year, 1, 1))
+    leave(member, outcome="keep", on=date(year, 1, 1))
     assert member.dues.get().year == year - 1
 
 
 def test_due_left_on_an_absorbed_member_is_transferred_afterwards_once(member, called):
     FinanceSettings.objects.update(iban="")
     into = absorb(member).organisation
-    assert not Due.objects.to_transfer()
-    Membership.objects.filter(pk=member.pk).update(merged_into=into, ended_on=JULY)
     assert list(Due.objects.to_transfer()) == [called]
     set_finance_settings()
     with record_effects() as effects:
@@ -262,3 +289,72 @@ def test_transferred_due_is_settled_on_the_day_of_its_last_payment_on_either_cal
     assert Due.objects.list_settlement_days(today()) == []
     pay(reload_due(due).invoice, received_on=days[0])
     assert Due.objects.list_settlement_days(today()) == [days[1]]
+
+
+@pytest.mark.parametrize(("days_to_pay", "is_credited"), [(60, False), (5, True)])
+def test_planned_end_cancels_a_later_call_early_only_if_it_would_be_late(member, days_to_pay, is_credited):
+    new_year = date(today().year + 1, 1, 1)
+    advance_clock(new_year - timedelta(days=30) - today())
+    later = create_due(member, 400, new_year.year)
+    call_due(due=later, due_on=today() + timedelta(days=days_to_pay), send=False)
+    leave(member, on=new_year)
+    assert reload_due(later).outstanding == (0 if is_credited else 400)
+    advance_clock(timedelta(days=30))
+    apply_due_events()
+    assert (reload_due(later).outstanding, Invoice.objects.count()) == (0, 2)
+
+
+def test_planned_absorption_issues_nothing_and_its_choice_holds_for_a_due_called_meanwhile(member):
+    due = create_due(member, 365)
+    into = factories.OrganisationFactory()
+    leave(member, "pro_rata", on=today() + timedelta(days=1), into=into)
+    assert not Invoice.objects.exists()
+    call_due(due=due, send=False)
+    advance_clock(timedelta(days=1))
+    apply_due_events()
+    unpaid = Invoice.objects.unpaid().get()
+    assert unpaid.organisation == into and unpaid.total < 365
+
+
+@pytest.mark.parametrize("outcome", ["keep", "pro_rata", "write_off"])
+def test_undo_restores_the_dues_for_which_nothing_was_issued(member, outcome):
+    written_off = call_due(due=create_due(member, 365, 2024), send=False)
+    uncalled = [create_due(member, 365, year) for year in (2025, 2026)]
+    assert undo(leave(member, outcome)) == []
+    assert [reload_due(due).outstanding for due in (written_off, *uncalled)] == [365] * 3
+
+
+def test_undo_deletes_a_due_that_the_departure_prepared_unless_it_was_called_since(member):
+    create_rate(member.college_periods.get().college, 365, today().year)
+    assert (undo(leave(member, on=today())), member.dues.count()) == ([], 0)
+    event = leave(member, on=today())
+    call_due(due=member.dues.get(), send=False)
+    assert (undo(event), member.dues.count()) == ([], 1)
+
+
+@pytest.mark.parametrize(
+    ("outcome", "on", "is_absorbed"),
+    [("keep", date(2025, 1, 1), False), ("pro_rata", JULY, False), ("keep", JULY, True)],
+)
+def test_issued_document_stays_and_the_step_that_the_undo_names_asks_the_due_again(
+    member, called, outcome, on, is_absorbed
+):
+    pay(called.invoice, amount=65)
+    event = leave(member, outcome, on, into=factories.OrganisationFactory() if is_absorbed else None)
+    documents = list(Invoice.objects.values_list("number", "total"))
+    [advice] = undo(event)
+    assert list(Invoice.objects.values_list("number", "total")) == documents
+    assert "Lever l’exonération" in advice and "Envoyer l’appel" in advice
+    if "Réduire le montant" in advice:
+        reduce_due(due=called, amount=Decimal(0), reason="Erreur")
+    call_due(due=lift_exemption(due=called), send=False)
+    assert (reload_due(called).debtor, *get_sums(called)) == (member.organisation, 365, 65, 300)
+    assert (Account.of_dues().owed, undo(event)) == (300, [])
+
+
+def test_due_called_with_the_reduction_of_a_planned_end_is_left_to_correct(member):
+    due = create_due(member, 365)
+    event = leave(member, "pro_rata", on=today() + timedelta(days=1))
+    call_due(due=due, send=False)
+    [advice] = undo(event)
+    assert "appelée depuis" in advice
