@@ -14,7 +14,6 @@ from cms.backoffice.roles import Role
 from tests.association.membership.rows import create_membership
 from tests.cms.backoffice.helpers import get_html
 from tests.factories import (
-    CollegeFactory,
     FoundingTextFactory,
     create_candidate,
     create_founding_texts,
@@ -52,15 +51,6 @@ def sign(client, membership, name="charte.pdf", content=PDF):
             "scan": SimpleUploadedFile(name, content),
         },
     )
-
-
-def test_a_change_of_college_keeps_both_periods(backoffice_client):
-    first = CollegeFactory(name="Premier")
-    second = CollegeFactory(name="Second")
-    membership = create_member(college=first)
-    data = {"on": "03/05/2024", "college": second.pk, "decision": "AG du 3 mai"}
-    backoffice_client.post(address("change-college", membership), data)
-    assert membership.college_periods.count() == 2
 
 
 def test_suspension_reason_is_visible_to_decision_makers_only(staff_client):

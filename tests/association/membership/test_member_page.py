@@ -88,7 +88,7 @@ def test_page_and_list_hide_what_the_role_may_not_view(staff_client):
 
 def test_heavy_tabs_are_built_on_request_with_or_without_script(client, deferred_tabs):
     organisation = create_membership().organisation
-    action_url = reverse("membership:change-college", args=[organisation.memberships.get().pk])
+    action_url = reverse("membership:reseau", args=[organisation.memberships.get().pk])
     url = organisation.get_backoffice_url()
     client.force_login(factories.UserFactory(is_superuser=True))
     page = client.get(url)

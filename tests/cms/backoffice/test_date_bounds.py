@@ -1,6 +1,7 @@
 """Invalid and out-of-range dates in query strings and forms."""
 
 import pytest
+from django.contrib.auth.models import AnonymousUser
 from django.core.exceptions import ValidationError
 from django.urls import reverse, reverse_lazy
 from hypothesis import given
@@ -10,9 +11,9 @@ from wagtail.models import Page
 
 from association.groups.forms import MeetingForm
 from association.membership.backoffice import membership_forms
+from association.membership.backoffice.event_forms import LeavingForm
 from association.membership.dues.backoffice import dues_actions
 from association.membership.representatives.backoffice.representative_actions import EndRepresentativeForm
-from association.membership.rules.lifecycle import EventKind
 from association.people.interest_link_forms import InterestLinkForm
 from cms.backoffice.fields import (
     IMPLAUSIBLE_DATE_MESSAGE,
@@ -112,9 +113,7 @@ def test_out_of_range_date_shows_error(superuser, address):
 
 def build_resignation_form(data):
     data = data | {"cause": "resignation"}
-    return membership_forms.EndMembershipForm(
-        data, organisation=OrganisationFactory(), causes=[EventKind.RESIGNATION]
-    )
+    return LeavingForm(data, record=OrganisationFactory(), user=AnonymousUser())
 
 
 @pytest.mark.parametrize("bad", ["9999-12-31", "0001-01-01", "2201-01-01", "1900-12-31"])
