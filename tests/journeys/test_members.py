@@ -312,8 +312,10 @@ def change_director(administrator, director, assert_accessible) -> None:
     start_action(administrator, "Changer de direction")
     assert_accessible(administrator.page)
     administrator.submit(
-        "Changer de direction", {"Prénom": "Paul", "Nom": "Durand", "Adresse e-mail": director.email}
+        "Voir les conséquences", {"Prénom": "Paul", "Nom": "Durand", "Adresse e-mail": director.email}
     )
+    administrator.sees("devient représentant titulaire")
+    administrator.submit("Confirmer le changement")
     administrator.sees("Paul Durand")
 
 
@@ -322,4 +324,6 @@ def end_membership(administrator, name: str, last_day: date, assert_accessible) 
     start_action(administrator, "Fin d’adhésion")
     administrator.get_field("Démission").check()
     assert_accessible(administrator.page)
-    administrator.submit("Enregistrer la fin", {"Membre jusqu’au": f"{last_day:%d/%m/%Y}"})
+    administrator.submit("Voir les conséquences", {"Membre jusqu’au": f"{last_day:%d/%m/%Y}"})
+    administrator.submit("Confirmer le changement")
+    administrator.sees("Le changement est prévu")

@@ -12,6 +12,8 @@ from django.utils.timezone import localdate
 
 from association.correspondence.entry_points import ListWriteView, RecordWriteView
 from association.correspondence.note_views import NOTE_VIEWS, NoteBoxMixin
+from association.involvements.events import EventKind
+from association.life_events.registry import get_event_type
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
 from association.membership.backoffice.membership_actions import (
     RECORD_KEEPING_VIEWS,
@@ -24,9 +26,11 @@ from association.membership.backoffice.memberships import (
 )
 from association.membership.backoffice.memberships import memberships as membership_viewset
 from association.membership.backoffice.requirements import annotate_missing_signatures
+from association.membership.involvements import offer_event
 from association.membership.mail_audiences import MEMBERS
 from association.membership.models import Confirmation, Membership
 from association.membership.rules.lifecycle import Status
+from association.membership.services.memberships import has_come_to_end
 from association.organisations.backoffice.organisations import (
     TRACKING_FIELDS,
     OrganisationInspectView,
@@ -38,10 +42,12 @@ from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import (
+    ActionButton,
     FieldsSection,
     build_action_button,
     get_transition_buttons,
 )
+from cms.core.errors import get_refusal
 from cms.core.french import format_start_date
 
 if TYPE_CHECKING:
@@ -51,6 +57,11 @@ if TYPE_CHECKING:
 STATUS_LABELS = dict(Status.choices)
 #: Under the name of a hospital, « Actif » or « Suspendu » alone would read as the state of its activity.
 STANDINGS = {Status.ACTIVE: "Adhérent", Status.SUSPENDED: "Adhésion suspendue"}
+#: The label and the icon of each event that the menu of a member names.
+EVENT_SHORTCUTS = {
+    EventKind.DIRECTOR: ("Changer de direction", "user"),
+    EventKind.LEAVING: ("Fin d’adhésion", "logout"),
+}
 
 
 def get_membership_status_label(organisation: Organisation) -> str:
@@ -102,6 +113,7 @@ class MemberOrganisationInspectView(NoteBoxMixin, OrganisationInspectView):
             actions = [
                 button for button in buttons if button["is_primary"] or button["label"] not in on_its_line
             ]
+            actions += self.get_event_buttons(self.membership)
         is_open = any(membership.status in Status.open() for membership in self.memberships)
         if is_open or self.object.parent_id or not user.has_perm("membership.add_membership"):
             return actions
@@ -109,6 +121,27 @@ class MemberOrganisationInspectView(NoteBoxMixin, OrganisationInspectView):
         button = build_action_button(AddMemberView, url, is_primary=False)
         button["label"] = "Ajouter aux adhérents"
         return [button, *actions]
+
+    def get_event_buttons(self, membership: Membership) -> list[ActionButton]:
+        """Return the shortcuts to the two events that members most often announce."""
+        if has_come_to_end(membership):
+            return []
+        buttons: list[ActionButton] = []
+        for kind, (label, icon) in EVENT_SHORTCUTS.items():
+            event_type = get_event_type(kind)
+            if self.request.user.has_perm(event_type.permission) and not get_refusal(
+                event_type.check, self.object
+            ):
+                buttons.append(
+                    {
+                        "url": offer_event(label, membership, kind).url,
+                        "label": label,
+                        "icon": icon,
+                        "is_destructive": kind == EventKind.LEAVING,
+                        "is_primary": False,
+                    }
+                )
+        return buttons
 
     @property
     def header_more_buttons(self):

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import QuerySet
 
-from association.membership.models import Membership
+from association.membership.models import CollegePeriod, Membership
 from association.membership.rules.import_rows import (
     CollegePeriodData,
     EventData,
@@ -21,6 +21,7 @@ from association.membership.rules.import_rows import (
 from association.membership.rules.lifecycle import ENDING_EVENTS, EventKind, get_displayed_date
 from association.membership.services.memberships import check_can_apply
 from association.organisations.models import Organisation, Partnership
+from cms.core.dated import today
 from cms.core.errors import get_refusal
 
 if TYPE_CHECKING:
@@ -80,7 +81,7 @@ class MembershipIndex:
         elif open_membership:
             day = open_membership.history.get_event(EventKind.APPLICATION).on
             line_result.add_error(
-                f"« {organisation} » a une adhésion en cours, dont la candidature est du {day:%d/%m/%Y}.",
+                f"« {organisation} » a une adhésion en cours, dont la candidature est du {day:%d/%m/%Y}.",
                 "Candidature le",
                 f"{applied_on:%d/%m/%Y}",
             )
@@ -105,7 +106,7 @@ def _get_prefetched_memberships() -> QuerySet[Membership]:
 
 def build_membership_history(membership: Membership) -> MembershipHistory:
     """Return the history of a membership whose events, signatures and college periods are prefetched."""
-    periods = list(membership.college_periods.all())
+    periods = _get_begun_periods(membership)
     last = periods[-1] if periods else None
     period = CollegePeriodData(last.college_id, last.start_on) if last else None
     events = [
@@ -130,7 +131,7 @@ def build_membership_export_row(membership: Membership) -> SimpleNamespace:
         "city": organisation.city,
         "applied_on": history.get_event(EventKind.APPLICATION).on,
     }
-    periods = list(membership.college_periods.all())
+    periods = _get_begun_periods(membership)
     if periods:
         line |= {
             "college": periods[-1].college_id,
@@ -148,3 +149,8 @@ def build_membership_export_row(membership: Membership) -> SimpleNamespace:
             "ending_reason": ending.reason,
         }
     return SimpleNamespace(**line)
+
+
+def _get_begun_periods(membership: Membership) -> list[CollegePeriod]:
+    """Return the prefetched periods in a college, without a change that is only planned."""
+    return [period for period in membership.college_periods.all() if period.start_on <= today()]

@@ -9,7 +9,7 @@ from django.core.files.base import ContentFile
 from django.db import IntegrityError, transaction
 
 from association.membership.models import CollegePeriod, Membership
-from association.membership.rules.lifecycle import Status
+from association.membership.rules.lifecycle import EventKind, Status
 from association.membership.services import memberships
 from association.membership.tasks import refresh_ended_membership_statuses
 from association.organisations.models import Organisation, Partnership
@@ -168,21 +168,24 @@ def test_holder_is_told_of_a_suspension_without_its_reason_and_not_of_its_end(me
     ("end", "options", "status"),
     [
         (memberships.resign, {}, Status.RESIGNED),
-        (memberships.exclude, {"reason": "Manquement", "decision": "CA"}, Status.EXCLUDED),
+        (
+            memberships.end,
+            {"kind": EventKind.EXCLUSION, "reason": "Manquement", "decision": "CA"},
+            Status.EXCLUDED,
+        ),
         (memberships.dissolve, {}, Status.DISSOLVED),
     ],
 )
-def test_departure_ends_the_college_and_the_terms_and_the_holder_is_told(member, end, options, status):
+def test_departure_ends_the_college_and_the_holder_is_told(member, end, options, status):
     with record_effects() as effects:
         end(membership=member, on=ago(0), **options)
     assert (reload(member).status, get_periods(member)) == (status, [(SINCE, ago(0))])
-    assert member.organisation.representatives.get().end_on == ago(0)
     assert effects.emails == [("membership.representatives_changed", HOLDER)]
     with pytest.raises(BusinessRuleError, match="est terminée"):
-        memberships.check_no_end_date(reload(member))
+        memberships.check_not_ended(reload(member))
 
 
-def test_member_that_will_merge_stays_active_and_takes_no_other_event():
+def test_member_that_will_merge_stays_active_and_cannot_end_twice():
     member = create_membership()
     into = OrganisationFactory()
     with pytest.raises(BusinessRuleError, match="elle-même"):
@@ -196,7 +199,7 @@ def test_member_that_will_merge_stays_active_and_takes_no_other_event():
         ["membership.merger"],
     )
     with pytest.raises(BusinessRuleError, match="se termine déjà"):
-        memberships.suspend(membership=member, on=ago(0), reason="Impayé")
+        memberships.resign(membership=member, on=ago(0))
 
 
 def test_candidate_that_is_refused_on_the_day_of_its_application_was_in_no_college():
