@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from django import forms
 from django.apps import apps
 from django.core.exceptions import PermissionDenied
 from django.db import transaction
@@ -88,8 +87,7 @@ class Draft:
 
     @property
     def fields_digest(self) -> str:
-        fields = [field for field in self.form if not isinstance(field.field, forms.FileField)]
-        return make_digest([field.data for field in fields])
+        return make_digest([field.data for field in self.form])
 
 
 class EventFormView(RecordScreen):
@@ -107,11 +105,11 @@ class EventFormView(RecordScreen):
     def get_back_url(self) -> str:
         return self.record_url
 
-    def build_form(self, data: Any = None, files: Any = None) -> EventForm:
+    def build_form(self, data: Any = None) -> EventForm:
         """Return the form, on a record that is read again: what was rolled back may have altered the last."""
         record = get_object_or_404(type(self.record), pk=self.record.pk)
         form_class = import_string(self.event_type.form_class)
-        return form_class(data, files, initial=self.get_initial(), record=record, user=self.request.user)
+        return form_class(data, initial=self.get_initial(), record=record, user=self.request.user)
 
     def build_draft(self, data: Any = None) -> Draft:
         form = self.build_form(data)
@@ -123,12 +121,11 @@ class EventFormView(RecordScreen):
                 preview = Preview(event, self.request.user, data, self.get_default_choices())
             except BusinessRuleError as error:
                 form.add_error(None, str(error))
-        context = {"form": form, "is_previewed": preview is not None}
         template_name = form.fields_template or "association/life_events/backoffice/fields.html"
-        return Draft(form, render_to_string(template_name, context, self.request), preview)
+        return Draft(form, render_to_string(template_name, {"form": form}, self.request), preview)
 
     def build_event(self) -> LifeEvent:
-        form = self.build_form(self.request.POST, self.request.FILES)
+        form = self.build_form(self.request.POST)
         if not form.is_valid():
             raise BusinessRuleError(
                 " ".join(str(error) for errors in form.errors.values() for error in errors)
@@ -179,7 +176,6 @@ class EventFormView(RecordScreen):
             refusals=[refusal] if refusal else draft.form.non_field_errors(),
             has_errors=bool(draft.form.errors or (preview and preview.rows.has_errors)),
             warning=warning,
-            lost_file=bool(self.request.FILES),
             # While a field is wrong there is no list, so hidden fields keep its choices.
             kept_choices={} if preview else typed_choices,
             media=draft.form.media + preview.rows.media if preview else draft.form.media,
