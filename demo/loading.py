@@ -17,7 +17,7 @@ from cms.core.modules import Module, ModuleSwitch
 from cms.site.search import registry
 from cms.site.search.index_updates import refresh_on_commit
 from demo import steering
-from demo.association import changes, custom_fields, notes
+from demo.association import changes, custom_fields, life_events, notes
 from demo.association.finance import bank_statements
 from demo.association.governance import bodies
 from demo.association.groups import actions, working_groups
@@ -213,5 +213,6 @@ def _create_data(begin):
     layout.fill_layout()
     home.fill_home_page(pictures)
     traffic.create_traffic()
+    life_events.plan_move(secretary)
     begin("Rapports d’activité")
     reports.create_reports(observer, administrator)
