@@ -29,7 +29,12 @@ def get_allowed_types(record: Any, user: User) -> list[EventType]:
 
 def can_manage(event: LifeEvent, user: User) -> bool:
     """Return whether the user may read all that was entered, correct it and take it back."""
-    return user.has_perm(get_event_type(event.kind).permission)
+    return user.has_perm(get_event_type(event.kind).get_permission(event))
+
+
+def can_read_details(event: LifeEvent, user: User) -> bool:
+    """Return whether the user may read what the event does to its record. A person's page shows it anyway."""
+    return can_manage(event, user) or (event.kind in PERSON_EVENTS and user.has_perm("people.view_person"))
 
 
 def filter_readable_events(events: QuerySet[LifeEvent], user: User) -> QuerySet[LifeEvent]:

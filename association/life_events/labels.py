@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from association.life_events.access import can_manage
+from association.life_events.access import can_read_details
 from association.life_events.models import LifeEvent
 from association.life_events.registry import get_event_type
 from cms.backoffice.display import Tone, status_tag
@@ -20,8 +20,8 @@ TONES = {
 
 
 def describe_event(event: LifeEvent, user: User) -> str:
-    """Return the event in a few words. Somebody who only has a task reads its kind, and not its cause."""
-    return get_event_type(event.kind).describe(event) if can_manage(event, user) else str(event)
+    """Return the event in a few words. Its kind alone gives away no cause, such as an exclusion."""
+    return get_event_type(event.kind).describe(event) if can_read_details(event, user) else str(event)
 
 
 def tag_event(event: LifeEvent) -> str:

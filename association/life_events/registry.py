@@ -36,6 +36,10 @@ class EventType:
     def check_event(self, event: LifeEvent) -> None:
         """Raise BusinessRuleError if the date or the values of an unsaved event do not suit its record."""
 
+    def get_permission(self, event: LifeEvent) -> str:
+        """Return `permission`, unless reading this event's form, or taking it back, needs a narrower one."""
+        return self.permission
+
     def get_changes(self, event: LifeEvent) -> list[Change]:
         """Return what the event means for each record. It reads the event alone, so that it never varies."""
         change = Change(

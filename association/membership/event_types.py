@@ -110,6 +110,11 @@ class Leaving(EventType):
         if received_on := leaving.get_date(event.details, "received_on"):
             check_letter_dates(received_on, leaving.get_date(event.details, "letter_date"), event.on)
 
+    def get_permission(self, event: LifeEvent) -> str:
+        """Keep an exclusion, whose reason is a grievance, for those who may decide one."""
+        is_exclusion = event.details.get("cause") == lifecycle.EventKind.EXCLUSION
+        return leaving.DECIDE_PERMISSION if is_exclusion else self.permission
+
     def describe(self, event: LifeEvent) -> str:
         if "cause" not in event.details:
             return self.kind.label

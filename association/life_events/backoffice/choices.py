@@ -81,6 +81,10 @@ class Line:
         return f"{PREFIX}{self.key}"
 
     @property
+    def option_with_chooser(self) -> Option | None:
+        return next((option for option in reversed(self.options) if option.needs_successor), None)
+
+    @property
     def has_choice(self) -> bool:
         return len(self.options) > 1
 
@@ -265,6 +269,6 @@ def _build_option(item: Item, outcome: Outcome, successor: Any, is_chosen: bool)
         is_chosen=is_chosen,
         details=outcome.get_details(item.row, change),
         told={recipient: str(recipient) for recipient in outcome.get_told(item.row, change) if recipient},
-        waits=change.on > today() and not outcome.is_dated,
+        waits=change.on > today() and not outcome.applies_at_once(item.row, change),
         needs_successor=outcome.needs_successor,
     )

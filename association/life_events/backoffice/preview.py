@@ -77,10 +77,6 @@ class Preview:
         self.digest = make_digest([seen, same_record.count()])
 
     @property
-    def has_choices(self) -> bool:
-        return any(line.has_choice for line in self.rows.lines)
-
-    @property
     def is_silent(self) -> bool:
         """Whether nobody is written to, which cannot be said if some rows are hidden."""
         return not (self.told or self.told_on_the_day or self.rows.hidden)

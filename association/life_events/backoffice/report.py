@@ -68,7 +68,7 @@ class Report:
         return Section(groups, count - sum(len(group.lines) for group in groups))
 
     def _add_actions(self, change: Change, steps: Sequence[Step]) -> None:
-        if access.can_manage(self.event, self.user):
+        if access.can_read_details(self.event, self.user):
             actions = get_event_type(change.kind).actions
             lines = [StepLine(step, None, _get_label(step, actions, change.record, change)) for step in steps]
             self._add_group("Fiche", change, lines)

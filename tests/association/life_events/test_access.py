@@ -7,8 +7,9 @@ import pytest
 from association.involvements.events import EventKind
 from association.involvements.registry import Line, Topic
 from association.involvements.story import Story
-from association.life_events.access import filter_readable_events, get_awaiting_events
+from association.life_events.access import can_manage, filter_readable_events, get_awaiting_events
 from association.life_events.backoffice.panels import build_awaiting_panel
+from association.life_events.labels import describe_event
 from association.life_events.models import LifeEvent, Step
 from cms.core.dated import today
 from tests.association.life_events.helpers import build_event, create_user, enter_event
@@ -36,6 +37,18 @@ def test_event_is_read_by_who_may_enter_it_and_by_who_has_one_of_its_tasks():
     assert read("people.change_person") == {with_task, decided}
     assert read("people.merge_person") == {with_task}
     assert read("people.view_person") == set()
+
+
+def test_exclusion_is_corrected_and_named_only_by_who_may_decide_one():
+    clerk = create_user("membership.change_membership")
+    decider = create_user("membership.change_membership", "membership.decide_membership")
+    exclusion, resignation = (
+        build_event(EventKind.LEAVING, OrganisationFactory(), details={"cause": cause})
+        for cause in ("exclusion", "resignation")
+    )
+    assert (can_manage(resignation, clerk), can_manage(exclusion, clerk)) == (True, False)
+    assert "exclusion" not in describe_event(exclusion, clerk)
+    assert "exclusion" in describe_event(exclusion, decider)
 
 
 def test_dashboard_gives_a_task_to_who_may_decide_and_a_refusal_to_who_may_correct():

@@ -66,6 +66,18 @@ def test_planned_event_outlives_its_author_and_its_successor_whose_row_gets_the_
     assert (event.state, event.successor, post.end_on) == (LifeEvent.State.DONE, None, day)
 
 
+def test_planned_change_of_director_goes_on_without_an_erased_predecessor():
+    post = create_affiliation()
+    newcomer = PersonFactory()
+    event = enter_event(
+        EventKind.DIRECTOR, post.organisation, on=today() + MONTH, person=post.person, successor=newcomer
+    )
+    erase_person(person=post.person)
+    assert newcomer.affiliations.exists()
+    assert cancel_event(event=LifeEvent.objects.get(pk=event.pk), user=None) == []
+    assert not newcomer.affiliations.exists()
+
+
 def test_organisation_created_by_mistake_is_deleted_once_the_move_to_it_is_withdrawn():
     mistake = OrganisationFactory()
     event = enter_event(EventKind.EMPLOYER, PersonFactory(), on=today() + MONTH, new_organisation=mistake)
