@@ -52,7 +52,7 @@ HINTS = {
     EventKind.DIRECTOR: "Une autre personne dirige l’organisation.",
     EventKind.RENAMING: "Sa raison sociale ou son nom d’usage change.",
     EventKind.COLLEGE: "Elle vote dans un autre collège.",
-    EventKind.LEAVING: "Démission, dissolution ou exclusion.",
+    EventKind.LEAVING: "Démission, dissolution ou radiation.",
     EventKind.ABSORPTION: "Une autre organisation reprend son activité.",
 }
 CHANGED_FIELDS_MESSAGE = "Vous avez modifié le changement : relisez ses conséquences avant de confirmer."

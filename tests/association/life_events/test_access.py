@@ -47,8 +47,8 @@ def test_exclusion_is_corrected_and_named_only_by_who_may_decide_one():
         for cause in ("exclusion", "resignation")
     )
     assert (can_manage(resignation, clerk), can_manage(exclusion, clerk)) == (True, False)
-    assert "exclusion" not in describe_event(exclusion, clerk)
-    assert "exclusion" in describe_event(exclusion, decider)
+    assert "radiation" not in describe_event(exclusion, clerk)
+    assert "radiation" in describe_event(exclusion, decider)
 
 
 def test_dashboard_gives_a_task_to_who_may_decide_and_a_refusal_to_who_may_correct():

@@ -1,15 +1,25 @@
 """Tests of « Signaler un changement », and of the page of an event."""
 
 from datetime import timedelta
+from decimal import Decimal
 
 import pytest
 from django.urls import reverse
 
+from association.finance.models import Invoice
+from association.finance.services.payments import record_payment
+from association.governance.models import Mandate
 from association.involvements.events import EventKind
 from association.life_events.models import LifeEvent
 from cms.core.dated import today
+from cms.documents import pdf
+from tests.association.governance import factories as governance
 from tests.association.life_events.helpers import create_user, enter_event
-from tests.factories import OrganisationFactory, PersonFactory, create_affiliation
+from tests.cms.forms.helpers import read_form
+from tests.factories import OrganisationFactory, PersonFactory, create_affiliation, create_group_role
+from tests.training import rows as training
+from tests.training.billing.helpers import configure_invoicing
+from tests.training.factories import create_course, create_session
 
 pytestmark = pytest.mark.django_db
 
@@ -37,6 +47,45 @@ def test_record_offers_the_events_that_can_happen_and_a_link_fills_in_the_form(a
     assert "?evenement=post_end" not in page
     assert reverse("merging_with", args=["personnes", person.pk]) in page
     assert 'value="Neuf"' in admin_client.get(f"{url}?evenement=name&last_name=Neuf").text
+
+
+def test_move_with_a_seat_an_office_two_groups_and_a_paid_registration_takes_one_form(
+    admin_client, monkeypatch
+):
+    monkeypatch.setattr(pdf, "compile_source", lambda *args, **kwargs: b"%PDF")
+    college = governance.create_college("Hôpitaux")
+    albi, brive = (governance.create_member(college, name) for name in ("Albi", "Brive"))
+    training.update(albi, street="2 rue des Soins", siret=training.SIRET)
+    person = training.create_nurse("Aubry")
+    create_affiliation(person, albi, main=True)
+    bodies = governance.create_bodies()
+    board_seat = governance.create_seat(bodies["board"], college=college)
+    treasury = governance.create_seat(bodies["executive"], "Trésorerie", office="treasurer")
+    for seat in (board_seat, treasury):
+        governance.create_mandate(seat, person, organisation=albi)
+    kept_role, ended_role = (create_group_role(person=person) for _ in range(2))
+    configure_invoicing()
+    session = create_session(create_course("Soirée", kind="event", price=Decimal(100)))
+    fee = {"payer": "employer", "billing_email": "compta@albi.invalid"}
+    registration = training.create_seat(session, person, fee=fee, organisation=albi)
+    invoice = training.issue_for(registration)
+    record_payment(invoices=[invoice], amount=Decimal(100), received_on=today(), means="transfer")
+
+    url = get_entry_url(person, EventKind.EMPLOYER)
+    page = admin_client.post(
+        url, read_form(admin_client.get(url), "seen_fields") | {"new_organisation": brive.pk}
+    )
+    for words in ("Garde son siège", "Trésorerie", kept_role.group.name, ended_role.group.name, "Soirée"):
+        assert words in page.text
+    choice = {f"suite-group-{ended_role.pk}": "end"}
+    page = admin_client.post(url, read_form(page, "seen_fields") | choice | {"confirm": ""}, follow=True)
+    assert "Le changement est enregistré" in page.text
+    assert person.affiliations.active().get().organisation == brive
+    mandates = Mandate.objects.active().filter(person=person).with_represented()
+    assert {(row.seat, row.represented) for row in mandates} == {(board_seat, brive), (treasury, brive)}
+    assert [training.reload(role).end_on for role in (kept_role, ended_role)] == [None, today()]
+    assert training.reload(registration).state == "confirmed"
+    assert Invoice.objects.get() == invoice
 
 
 def test_confirmation_applies_only_what_was_previewed_and_only_once(admin_client, simple_event):
