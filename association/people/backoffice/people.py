@@ -42,9 +42,7 @@ from cms.core.errors import BusinessRuleError
 NOTES_HELP_TEXT = (
     "Visibles par l’équipe, et par la personne dans « Mes données ». N’indiquez aucune donnée de santé."
 )
-NAME_HELP_TEXT = (
-    'Corrigez ici une faute de frappe. Si la personne change de nom, <a href="{}">signalez ce changement</a>.'
-)
+NAME_HELP_TEXT = 'Corrigez ici une faute, ou <a href="{}">signalez un nouveau nom</a>.'
 
 PERSON_ACTION_VIEWS = (
     actions.ConfirmIdentityView,

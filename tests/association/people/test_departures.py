@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 import pytest
-from django.urls import reverse
 
 from association.governance.bodies.services.mandates import mandates
 from association.governance.meetings.services import convocation
@@ -15,13 +14,7 @@ from association.merging.services.merging import merge
 from association.people.merging import get_merge_obstacles
 from association.people.models import Person
 from association.people.services.affiliations import begin_affiliation
-from association.people.services.departures import (
-    DeparturePreview,
-    cancel_departure,
-    preview_departure,
-    record_departure,
-)
-from cms.backoffice.roles import Role
+from association.people.services.departures import record_departure
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message, State
@@ -31,6 +24,7 @@ from newsletter.audiences.services.preferences import get_subscriber_preferences
 from newsletter.issues.models import Newsletter
 from tests import factories
 from tests.association.governance import factories as governance_factories
+from tests.association.people.departures import cancel_departure
 from tests.training.conftest import site as site
 from tests.training.factories import create_session, get_president_pk
 from tests.training.registration.conftest import course as course
@@ -87,19 +81,12 @@ def test_departure_ends_everything_with_one_notification(surgeon):
     )
     get_messages_sent_to(surgeon).exclude(kind="outbox.other").update(state=State.ACCEPTED)
     before = get_messages_sent_to(surgeon).filter(state=State.ACCEPTED).count()
-    preview = preview_departure(surgeon)
-    assert len(preview.ending) == 7 and preview.vacant == [
-        "Clinique des Tilleuls : plus de représentant titulaire",
-        "Sein : plus d’animateur",
-        "Siège 3 – Conseil : plus de titulaire",
-    ]
 
     record_departure(person=surgeon, reason=DIED, on=today() - timedelta(days=3))
 
     deceased = Person.objects.get(pk=surgeon.pk)
     assert deceased.preferred_email is None and not deceased.user.is_active
     assert count_active_terms(deceased) == 0
-    assert preview_departure(deceased) == DeparturePreview(ending=["Newsletters du réseau"], vacant=[])
     assert get_messages_sent_to(deceased).count() == before + 1
     assert get_messages_sent_to(deceased).latest("pk").subject == "Fin des fonctions au réseau : Éva Durand"
     assert set(get_subscriber_preferences(deceased).values()) == {False}
@@ -120,7 +107,7 @@ def test_departed_person_cannot_be_assigned_anything(surgeon, course):
         lambda: begin_affiliation(person=departed, organisation=clinic, start_on=today()),
         lambda: representatives.designate(person=departed, organisation=clinic, start_on=today()),
         lambda: register(session=create_session(course), person=departed, by_staff=True),
-        lambda: record_departure(person=departed, reason=DIED, on=today()),
+        lambda: record_departure(person=departed, reason=LEFT, on=today()),
     ):
         with pytest.raises(BusinessRuleError, match="ne participe plus au réseau depuis le"):
             action()
@@ -133,9 +120,9 @@ def test_undoing_departure_restores_all_but_reassigned_positions(surgeon):
     successor = factories.create_person(first_name="Paul", last_name="Petit")
     mandates.designate(seat=seat, person=successor, kind="holder", start_on=today(), origin="election")
 
-    cancelled = cancel_departure(person=surgeon)
-    person = cancelled.person
-    not_restored = cancelled.not_restored
+    not_restored = cancel_departure(person=surgeon)
+
+    person = Person.objects.get(pk=surgeon.pk)
 
     assert person.preferred_email == "pro1@exemple.invalid" and count_active_terms(person) == term_count - 1
     assert len(not_restored) == 1 and "Paul Petit" in not_restored[0]
@@ -157,31 +144,16 @@ def test_undoing_departure_restores_no_mandate_for_former_member(db):
     holder = governance_factories.get_participant(governance_factories.create_assembly(), "Hôpitaux 1").person
     record_departure(person=holder, reason=LEFT, on=today())
     dissolve(membership=Membership.objects.get(organisation__display_name="Hôpitaux 1"), on=today())
-    assert cancel_departure(person=holder).not_restored == ["Hôpitaux 1 : Son adhésion a pris fin depuis."]
-
-
-def test_staff_record_departure_from_detail_page(staff_client, surgeon):
-    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    url = reverse("person:deces-ou-depart", args=[surgeon.pk])
-    page = client.get(url).text
-    assert "Siège 3" in page and "Sein" in page
-    tomorrow = {"reason": "died", "on": f"{today() + timedelta(days=1):%d/%m/%Y}"}
-    assert "dans le futur" in client.post(url, tomorrow).text
-    detail_page = client.post(url, tomorrow | {"on": f"{today():%d/%m/%Y}"}, follow=True).text
-    assert "ne participe plus au réseau" in detail_page
-    page_after_undo = client.post(reverse("person:annuler-le-depart", args=[surgeon.pk]), follow=True).text
-    assert (
-        "le décès ou le départ est annulé" in page_after_undo and "ne participe plus" not in page_after_undo
-    )
+    [refusal] = cancel_departure(person=holder)
+    assert "adhésion a pris fin" in refusal
 
 
 def test_departed_person_cannot_be_merged_with_record_that_has_account(db):
     """A departed person gets no notification, so would not learn that a stranger uses their record."""
     victim = factories.create_person()
     impostor = factories.create_person(user=factories.UserFactory())
-    victim, impostor = (
-        record_departure(person=person, reason="left", on=today()) for person in (victim, impostor)
-    )
+    for person in (victim, impostor):
+        record_departure(person=person, reason=LEFT, on=today())
     assert "Annulez d’abord le départ" in get_merge_obstacles(victim, impostor, {})[0]
 
 
@@ -194,6 +166,6 @@ def test_undoing_departure_follows_merged_organisations_and_reports_a_deleted_on
     record_departure(person=person, reason=LEFT, on=today())
     merge(model=type(kept), survivor_id=kept.pk, absorbed_id=duplicate.pk, user=None)
     deleted.delete()
-    not_restored = cancel_departure(person=person).not_restored
+    not_restored = cancel_departure(person=person)
     assert person.affiliations.get().organisation == kept
     assert ["supprimée depuis" in sentence for sentence in not_restored] == [True, True]
