@@ -67,7 +67,7 @@ def _find_involvements(person_ids: Collection[int]) -> dict[int, list[Involvemen
     for involvement in get_all_involvements() if person_ids else ():
         if involvement.model is Affiliation or EventKind.POST_END not in involvement.outcomes:
             continue
-        holder_ids = set()
+        holder_ids: set[int] = set()
         for path in involvement.person:
             rows = involvement.get_rows().filter(**{f"{path}__in": person_ids})
             holder_ids.update(rows.order_by().values_list(path, flat=True))
