@@ -10,7 +10,6 @@ from association.involvements.events import Change, EventKind
 from association.life_events.models import LifeEvent
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person
-from cms.core.dated import ends_after_q
 
 
 def get_move(
@@ -48,15 +47,13 @@ def get_move(
 
 
 def build_post_end(post: Affiliation, on: date) -> LifeEvent:
-    """Return the unsaved event that ends one post. It names the post only if the person has others there."""
-    others = Affiliation.objects.filter(ends_after_q(on), person=post.person_id).exclude(pk=post.pk)
-    has_others = others.filter(organisation__in=_get_keys_with_sites(post.organisation_id)).exists()
+    """Return the unsaved event that ends one post, and spares any that is added there before its day."""
     return LifeEvent(
         kind=EventKind.POST_END,
         on=on,
         person=post.person,
         organisation=post.organisation,
-        details={"post": post.pk} if has_others else {},
+        details={"post": post.pk},
     )
 
 

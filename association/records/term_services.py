@@ -145,10 +145,6 @@ class TermService[TermT: Model, ParentT: Model]:
         self.after_change(row, user)
         return row
 
-    def held_by(self, person: Model) -> QuerySet[TermT]:
-        """Return the current and future terms of a person."""
-        return self._get_terms_ending_after(today(), person=person)
-
     def _get_terms_ending_after(self, day: date, **filters: object) -> QuerySet[TermT]:
         rows = self.model.objects.filter(ends_after_q(day), **filters)
         return rows.select_related(self.parent_field).order_by("pk")

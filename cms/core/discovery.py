@@ -42,9 +42,6 @@ DISCOVERED_MODULES = {
     "objections": "who refused the mailings of the network (cms.mail.opt_outs)",
     "ongoing_work": "what stops if the module is switched off (cms.backoffice.module_effects)",
     "permissions": "what each role may do (cms.backoffice.roles)",
-    "departure_hooks": (
-        "what ends when somebody dies or leaves the profession (association.people.departure_handlers)"
-    ),
     "personal_data": "what each table holds of people, how long, and what erasure does (cms.privacy)",
     "profile_lines": "lines of the public page of a person (association.people.public_profile)",
     "site_section": "a page every site has once, such as the agenda (cms.site.pages.sections.site_sections)",

@@ -180,9 +180,6 @@ class PostEndForm(PostsForm):
     @classmethod
     def get_initial(cls, event: LifeEvent) -> dict[str, Any]:
         post = event.details.get("post") or f"{ALL_POSTS}{event.organisation_id}"
-        if "post" not in event.details:
-            ended = list(event.steps.filter(involvement="post").values_list("row_id", flat=True))
-            post = ended[0] if len(ended) == 1 else post
         return {"post": post, "on": event.on, "successor": event.successor}
 
     def clean_successor(self) -> Person | None:

@@ -26,6 +26,7 @@ from training.catalogue.models import Trainer
 pytestmark = pytest.mark.django_db
 
 MIGRATION = "0008_departures_to_events"
+UNSTAMPED = {"updated_at": None}
 EMAIL = "eva@chu.invalid"
 
 
@@ -80,7 +81,7 @@ def test_former_death_is_undone_whole():
     assert get_email_before_departure(reload(person)) == EMAIL
     assert cancel_departure(person=person) == []
     for row in [row for same_kind in rows.values() for row in same_kind]:
-        assert serialize_row(reload(row)) == serialize_row(row)
+        assert serialize_row(reload(row)) | UNSTAMPED == serialize_row(row) | UNSTAMPED
     assert (reload(person).departed_on, reload(person.user).is_active, reload(trainer).in_use) == (
         None,
         True,

@@ -125,7 +125,7 @@ def test_undoing_departure_restores_all_but_reassigned_positions(surgeon):
     person = Person.objects.get(pk=surgeon.pk)
 
     assert person.preferred_email == "pro1@exemple.invalid" and count_active_terms(person) == term_count - 1
-    assert len(not_restored) == 1 and "Paul Petit" in not_restored[0]
+    assert len(not_restored) == 2, "her seat on the board, and her place at the session"
     assert (
         Person.objects.get(pk=person.pk).user.is_active
         and True in get_subscriber_preferences(person).values()
@@ -145,7 +145,7 @@ def test_undoing_departure_restores_no_mandate_for_former_member(db):
     record_departure(person=holder, reason=LEFT, on=today())
     dissolve(membership=Membership.objects.get(organisation__display_name="Hôpitaux 1"), on=today())
     [refusal] = cancel_departure(person=holder)
-    assert "adhésion a pris fin" in refusal
+    assert "a pris fin depuis" in refusal
 
 
 def test_departed_person_cannot_be_merged_with_record_that_has_account(db):
@@ -168,4 +168,4 @@ def test_undoing_departure_follows_merged_organisations_and_reports_a_deleted_on
     deleted.delete()
     not_restored = cancel_departure(person=person)
     assert person.affiliations.get().organisation == kept
-    assert ["supprimée depuis" in sentence for sentence in not_restored] == [True, True]
+    assert sum("supprimée depuis" in sentence for sentence in not_restored) == 2

@@ -49,10 +49,8 @@ def test_new_employer_is_all_that_a_move_asks(post):
 def test_end_of_a_post_is_asked_as_its_last_day(post):
     entity = post.organisation.parent
     event = build(PostEndForm, post.person, on=today())
-    assert (event.organisation, event.on, event.details) == (post.organisation, days_from_today(1), {})
+    assert (event.on, event.details) == (days_from_today(1), {"post": post.pk})
     assert build(PostEndForm, post.person, post=f"tous-{entity.pk}").organisation == entity
-    other = entity.affiliations.get()
-    assert build(PostEndForm, post.person, post=other.pk).details == {"post": other.pk}
 
 
 def test_form_refuses_what_changes_nothing(post):

@@ -113,8 +113,7 @@ def test_end_of_one_of_two_posts_does_not_leave_the_employer(post):
     enter_event(first.kind, post.person, organisation=first.organisation, details=first.details)
     assert (reload(post).end_on, reload(other).end_on, get_left_ids(first)) == (today(), None, set())
 
-    last = build_post_end(other, today())
-    assert (last.details, get_left_ids(last)) == ({}, {post.organisation_id})
+    assert get_left_ids(build_post_end(other, today())) == {post.organisation_id}
 
 
 def test_planned_end_is_withdrawn_after_a_new_function_and_a_new_main_post(post):

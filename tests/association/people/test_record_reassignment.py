@@ -118,10 +118,9 @@ def test_erased_record_cannot_be_reassigned(staff_client, eva):
 
 
 def test_departed_people_with_different_emails_cannot_be_merged(eva):
-    both = [
+    both = [factories.create_person(email=HIS), eva]
+    for person in both:
         record_departure(person=person, reason="left", on=factories.today())
-        for person in (factories.create_person(email=HIS), eva)
-    ]
     with pytest.raises(BusinessRuleError, match="Annulez d’abord le départ"):
         merged(*both)
 

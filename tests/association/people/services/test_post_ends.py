@@ -1,15 +1,18 @@
 """The end of a post that a person reports, or that an import brings."""
 
+from datetime import timedelta
+
 import pytest
 
 from association.life_events.models import LifeEvent
-from association.life_events.services import Choice, decide, get_tasks
+from association.life_events.services import Choice, apply_due_events, decide, get_tasks
 from association.people.services.people_import import PersonPlan, snapshot_related_records, write_people
 from association.people.services.people_import_undo import undo_people_import
 from association.people.services.post_ends import end_imported_posts, report_post_end
 from cms.core.errors import BusinessRuleError
 from tests.association.people.services.helpers import reload
 from tests.association.row_factories import days_from_today
+from tests.clock import advance_clock
 from tests.effects import record_effects
 from tests.factories import (
     UserFactory,
@@ -48,6 +51,16 @@ def test_person_ends_her_post_and_staff_decide_what_depends_on_it(post):
     [(step, item)] = get_tasks(event, manager)
     decide(event=event, choices={step.key: Choice(item.usual.code)}, user=manager)
     assert reload(term).end_on == today()
+
+
+def test_post_that_she_adds_at_the_same_place_outlasts_the_end_and_settles_the_task(post):
+    event = report_post_end(post=post, on=days_from_today(1), user=post.person.user)
+    added = create_affiliation(post.person, post.organisation, function="Directrice")
+
+    advance_clock(timedelta(days=1))
+    apply_due_events()
+
+    assert (reload(added).end_on, event.steps.filter(state="to_decide").count()) == (None, 0)
 
 
 def test_person_cannot_erase_a_post_or_change_one_that_has_ended(post):
