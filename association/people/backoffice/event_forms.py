@@ -67,7 +67,7 @@ class EmployerForm(PostsForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         if former := self.record.preferred_email:
-            self.fields["address"].help_text = f"Facultatif : elle remplace {former}. {CHECK_IDENTITY_ADVICE}"
+            self.fields["address"].help_text = f"Facultatif : elle remplace {former}. {CHECK_IDENTITY_ADVICE}"
         if not self.posts:
             del self.fields["organisation"]
             return

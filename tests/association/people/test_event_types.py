@@ -261,3 +261,15 @@ def test_departure_is_undone_after_the_erasure_of_somebody_with_the_same_mailbox
     erase_from_steps(event.steps.all(), Subject(emails=(EMAIL,)))
     undo(event)
     assert not reload(person).has_departed()
+
+
+def test_planned_retirement_of_a_representative_sends_her_one_notice():
+    person = create_person(email=EMAIL)
+    create_representative(person)
+
+    with record_effects() as effects:
+        enter_event(EventKind.RETIREMENT, person, on=days_from_today(2))
+        advance_clock(timedelta(days=2))
+        apply_due_events()
+
+    assert effects.emails == [(NOTICE, EMAIL)]
