@@ -5,12 +5,13 @@ from datetime import date
 from hashlib import sha256
 
 from django.db import transaction
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 from django.utils.text import Truncator
 
 from association.correspondence.access import get_read_permission
 from association.correspondence.models import Correspondence
-from association.correspondence.received_emails import ReceivedEmail
+from association.correspondence.received_emails import NO_TEXT_NOTICE, READERS, ReceivedEmail, read_email
 from association.correspondence.services import get_author_name, store_files
 from association.organisations.models import Organisation
 from association.people.models import Person, User
@@ -18,13 +19,15 @@ from association.records.social_security import contains_nir
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.mail.models import get_reference
+from cms.imports.bounded_reading import ReaderBusyError
+from cms.mail.models import Attachment, get_reference
 from cms.mail.services import AttachmentFile
 
 MAX_SUBJECT_LENGTH = 200
 MAX_SENDER_LENGTH = 400
 #: An older date is the zero of a mail program's clock.
 FIRST_EMAIL_YEAR = 1990
+NIR_NOTICE = "[Le texte n’est pas repris : il semble contenir un numéro de sécurité sociale.]"
 
 
 @dataclass(frozen=True)
@@ -138,6 +141,41 @@ def delete_note(*, note: Correspondence, user: User) -> None:
         action = "correspondence.delete_note" if is_note else "correspondence.delete_letter"
         audit.record(record, action, user=user)
     locked.delete()
+
+
+def read_unread_emails() -> int:
+    """Store the text of the filed e-mails that have none, so that a search and an erasure find them.
+
+    Returns:
+        Their number.
+    """
+    letters = Correspondence.objects.filter(kind=Correspondence.Kind.RECEIVED, received_text="")
+    keys = {get_reference(letter): letter.pk for letter in letters.only("pk")}
+    is_email = Q(*(("name__iendswith", extension) for extension in READERS), _connector=Q.OR)
+    files = Attachment.objects.filter(is_email, message=None).exclude(related_record="").defer("content")
+    unread = [file for file in files if file.related_record in keys]
+    count = 0
+    while unread:
+        file = unread.pop()  # Its content is then freed with it.
+        try:
+            email = read_email(bytes(file.content), f".{file.name.rpartition('.')[2].lower()}")
+        except ReaderBusyError:
+            break
+        except BusinessRuleError:
+            email = ReceivedEmail(sender="", subject="", sent_at=None, text=NO_TEXT_NOTICE)
+        _store_text(letters.filter(pk=keys[file.related_record]), email)
+        count += 1
+    return count
+
+
+@transaction.atomic
+def _store_text(letters: QuerySet[Correspondence], email: ReceivedEmail) -> None:
+    """Keep the subject that staff typed. That of the e-mail opens its text."""
+    text = f"Objet : {email.subject}\n\n{email.text}" if email.subject else email.text
+    for letter in letters.select_for_update(of=("self",)):
+        letter.sender = Truncator(email.sender).chars(MAX_SENDER_LENGTH)
+        letter.received_text = NIR_NOTICE if contains_nir(text) else text
+        letter.save(update_fields=["sender", "received_text", "search_text"])
 
 
 def _lock(note: Correspondence, user: User) -> Correspondence | None:

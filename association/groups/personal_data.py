@@ -6,6 +6,7 @@ record, so that the statistics of past years remain correct.
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db.models import Q, QuerySet
@@ -20,8 +21,8 @@ from association.groups.models import (
     WorkingGroup,
 )
 from association.involvements.year import ISSUED_STATEMENT_NOTICE
+from association.people.models import Affiliation
 from cms.backoffice.soft_deletion import declare_soft_deletable
-from cms.core.dated import ends_after_q, today
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, IdentityColumns, active_until, declare_table
@@ -58,11 +59,29 @@ def get_subject_meetings(subject: Subject) -> QuerySet[GroupMeeting]:
     return GroupMeeting.objects.filter(condition)
 
 
-def end_roles(rows: QuerySet[GroupRole], subject: Subject) -> None:
-    """Delete the roles that start today or later, end the current ones, and clear the free-text fields."""
-    rows.filter(start_on__gte=today()).delete()
-    rows.filter(ends_after_q(today())).update(end_on=today())
+def erase_roles(rows: QuerySet[GroupRole], subject: Subject) -> None:
+    """Clear the free-text fields. Each role goes on counting for the employer that only a post gave it."""
     rows.update(decision="", source="")
+    posts = list(Affiliation.objects.filter(person=subject.person_id).order_by("-main", "-start_on", "pk"))
+    for role in rows.filter(organisation=None):
+        _store_employers(role, posts)
+
+
+def _store_employers(role: GroupRole, posts: list[Affiliation]) -> None:
+    """Write its holder's main employer in a role, which becomes one row for each if they changed."""
+    days = {day for post in posts for day in (post.start_on, post.end_on) if day and role.is_active(day)}
+    periods: dict[date, int | None] = {}
+    for day in sorted({role.start_on, *days}):
+        employer = next((post.organisation_id for post in posts if post.is_active(day)), None)
+        if not periods or employer != periods[max(periods)]:
+            periods[day] = employer
+    ends = [*list(periods)[1:], role.end_on]
+    for start_on, end_on in zip(periods, ends, strict=True):
+        role.start_on = start_on
+        role.end_on = end_on
+        role.organisation_id = periods[start_on]
+        role.save()
+        role.pk = None
 
 
 declare_table(
@@ -74,7 +93,8 @@ declare_table(
     reason=ISSUED_STATEMENT_NOTICE,
     person=("person",),
     active_filter=active_until("end_on"),
-    erase=end_roles,
+    erase=erase_roles,
+    erase_first=True,  # The posts must still exist.
 )
 declare_table(
     "groups.JoinRequest",

@@ -11,6 +11,7 @@ audit.register(
         "privacy.erase": "Effacement fait",
         "privacy.clear_histories": "Nom effacé des historiques",
         "privacy.dismiss_mentions": "Mentions restantes classées",
+        "privacy.delete_files": "Pièces jointes supprimées",
         "privacy.change_period": "Durée de conservation changée",
         "privacy.keep": "Conservation prolongée",
         "privacy.purge": "Purge",

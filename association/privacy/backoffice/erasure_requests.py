@@ -24,7 +24,8 @@ from association.people.backoffice.fields import PersonField
 from association.privacy.backoffice.review_forms import ReviewForm
 from association.privacy.models import ErasureRequest
 from association.privacy.rules import format_time_left, is_request_urgent
-from association.privacy.services import remaining_mentions, requests
+from association.privacy.services import remaining_mentions, requests, unread_files
+from association.privacy.services.endings import Ending, describe_endings
 from association.privacy.services.erasure import get_erasure_plan
 from association.privacy.services.erasure_choices import ErasureChoices
 from association.privacy.services.history_cleanup import check_erased, clear_histories
@@ -45,6 +46,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.cleaners import clean_phone
 from cms.core.dated import today
 from cms.core.modules import describe_modules_to_enable, is_available
+from cms.mail.models import Attachment
 from cms.privacy.table_policies import Erasure, get_table_policies
 
 if TYPE_CHECKING:
@@ -98,6 +100,8 @@ def format_record_link(record: Model, finder: AdminURLFinder) -> str:
         readable = Correspondence.objects.visible_to(finder.user)
         if readable.filter(pk=record.pk).exists():
             return link(str(record), record.get_backoffice_url())
+    if isinstance(record, Attachment) and (entry := unread_files.get_readable_entry(record, finder.user)):
+        return link(record.name, entry.get_backoffice_url())
     url = finder.get_edit_url(record) if is_available(get_specific_model(record)) else None
     if url:
         return link(record, url)
@@ -114,6 +118,8 @@ def describe_correction(mention: remaining_mentions.RemainingMention) -> str:
         return mention.reason
     if not mention.is_still_found:
         return "Réglé, selon la dernière recherche"
+    if mention.model is Attachment:
+        return "Leur contenu n’est pas lu : ouvrez-les, puis cliquez sur « Supprimer des pièces jointes »"
     if any(policy.is_history for policy in get_table_policies() if policy.model_class is mention.model):
         return "Corrigez les textes, puis cliquez sur « Effacer des historiques »"
     return "À relire, puis à corriger ou à supprimer"
@@ -146,6 +152,15 @@ def describe_name_redaction(subject: Subject, has_candidates: bool) -> str:
     if has_candidates:
         return f"« {names} » est effacé des textes cochés ci-dessous : décochez ceux d’un homonyme."
     return f"« {names} » est effacé des textes libres, même s’il y désigne un homonyme."
+
+
+def get_endings(request: ErasureRequest, user: Any) -> list[Ending]:
+    return describe_endings(request.person, user) if request.person else []
+
+
+def describe_effects(ending: Ending) -> str:
+    told = [f"E-mail à : {', '.join(ending.told)}."] if ending.told else []
+    return " ".join([f"{ending.label}.", *ending.details, *told])
 
 
 class RequestInspectView(RecordInspectView):
@@ -207,6 +222,11 @@ class RequestInspectView(RecordInspectView):
         plan = get_erasure_plan(ErasureChoices(requests.get_requester(self.object)).get_subject())
         headings = ["Données", "Lignes", "Précision"]
         sections = []
+        if endings := get_endings(self.object, self.request.user):
+            held = [[ending.sentence.text, describe_effects(ending)] for ending in endings]
+            sections.append(
+                TableSection("Ce qui prend fin", ["En cours", "Conséquence"], held, tab=SUMMARY_TAB)
+            )
         for heading, lines in plan.groups:
             rows = [[line.policy.description, line.number, line.policy.reason] for line in lines]
             sections.append(TableSection(heading, headings, rows, tab=SUMMARY_TAB))
@@ -299,6 +319,10 @@ class ErasePersonView(ReauthenticationRequiredMixin, ErasureDecisionView):
         return [
             f"Lignes supprimées : {counts[Erasure.DELETE]}. Rendues anonymes : {counts[Erasure.ANONYMISE]}. "
             f"Conservées : {counts[Erasure.KEEP]}.",
+            *(
+                format_html("{}. {}", ending.sentence.text, describe_effects(ending))
+                for ending in get_endings(self.object, self.request.user)
+            ),
             describe_name_redaction(subject, bool(self.choices.candidates)),
             *(account if subject.user_id else []),
             reply,
@@ -397,6 +421,33 @@ class DismissMentionsView(ErasureDecisionView):
     ]
 
 
+class DeleteFilesForm(forms.Form):
+    files = forms.ModelMultipleChoiceField(
+        Attachment.objects.none(),
+        label="Pièces jointes qui citent la personne",
+        widget=forms.CheckboxSelectMultiple,
+    )
+
+
+class DeleteFilesView(ErasureDecisionView):
+    slug = "fichiers"
+    label = "Supprimer des pièces jointes"
+    icon = "bin"
+    form_class = DeleteFilesForm
+    service = staticmethod(unread_files.delete_files)
+    service_argument = "request"
+    guard = staticmethod(unread_files.check_has_files)
+    success_message = "les pièces jointes sont supprimées."
+    consequences = ["Leurs messages et leurs courriers restent.", "Cette action est irréversible."]
+
+    def get_form(self, form_class: Any = None) -> Any:
+        form: Any = super().get_form(form_class)
+        listed = unread_files.get_listed_files(self.object)
+        readable = [file.pk for file in listed if unread_files.get_readable_entry(file, self.request.user)]
+        form.fields["files"].queryset = listed.filter(pk__in=readable)
+        return form
+
+
 class RefuseErasureForm(forms.Form):
     reason = forms.CharField(
         label="Motif", widget=forms.Textarea(attrs={"rows": 4}), help_text="Il sera communiqué à la personne."
@@ -476,7 +527,13 @@ class RequestViewSet(RecordViewSet):
     edit_enabled = False
     index_view_class = RequestIndexView
     inspect_view_class = RequestInspectView
-    transitions = (ErasePersonView, RefuseErasureView, ClearHistoriesView, DismissMentionsView)
+    transitions = (
+        ErasePersonView,
+        RefuseErasureView,
+        ClearHistoriesView,
+        DeleteFilesView,
+        DismissMentionsView,
+    )
     select_related = ("person", "user", "decided_by")
     list_filter = ["state"]
     search_fields = ("person__last_name", "person__first_name", "user__email", "name", "email")

@@ -11,6 +11,7 @@ from wagtail.log_actions import LogContext, get_active_log_context
 
 from association.people.models import Person, User
 from association.people.services.staff import check_not_staff
+from association.privacy.services.endings import end_all_held_by
 from association.privacy.services.export import count_rows_by_table
 from association.privacy.services.subjects import build_subject, get_linked_subjects
 from cms.core.errors import BusinessRuleError
@@ -67,12 +68,14 @@ def erase_person(
     user: User | None = None,
     subject: Subject | None = None,
     is_purge: bool = False,
+    by: User | None = None,
 ) -> dict[str, list]:
-    """Erase a person together with their current and former accounts.
+    """Erase a person together with their current and former accounts, after ending all that they hold.
 
     Args:
         subject: What staff have chosen to erase (erasure_choices.py), instead of `person` and `user`.
         is_purge: Nobody asked for the erasure, so the tables marked `outlives_purge` are left alone.
+        by: The member of staff who decided it.
 
     Returns:
         {model label: [Erasure value, number of rows]}, which does not name the person.
@@ -94,16 +97,18 @@ def erase_person(
         )
     outcome: dict[str, list] = {}
     for linked_subject in get_linked_subjects(subject):
-        for table, (effect, number) in erase_subject(linked_subject, is_purge=is_purge).items():
+        for table, (effect, number) in erase_subject(linked_subject, is_purge=is_purge, by=by).items():
             _, earlier_number = outcome.get(table, [effect, 0])
             outcome[table] = [effect, earlier_number + number]
     return outcome
 
 
 @transaction.atomic
-def erase_subject(subject: Subject, *, is_purge: bool = False) -> dict[str, list]:
+def erase_subject(subject: Subject, *, is_purge: bool = False, by: User | None = None) -> dict[str, list]:
     """Apply every table's erasure policy to a subject, and return counts as `erase_person` does."""
     with LogContext(user=get_active_log_context().user) as context:
+        for person in Person.objects.filter(pk=subject.person_id or 0):
+            end_all_held_by(person, by)
         outcome = _erase_rows(replace(subject, is_purge=is_purge))
     # The audit entries that the erasure itself created, such as a cancelled registration, also name the
     # person.

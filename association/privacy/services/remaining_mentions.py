@@ -133,9 +133,9 @@ def merge_search_results(first: dict[str, dict], second: dict[str, dict]) -> dic
     """Merge two results of `find_remaining_mentions`. Where keys are not listed, the larger count is kept.
 
     A table that only the first has is kept, with "is_still_found": False. It may have been corrected, or the
-    second search may have had another spelling.
+    second search may have had another spelling. No search settles the files that none reads.
     """
-    merged = {label: entry | {"is_still_found": False} for label, entry in first.items()}
+    merged = {label: entry | {"is_still_found": "is_unread" in entry} for label, entry in first.items()}
     merged |= second
     for label in first.keys() & second.keys():
         first_entry = first[label]
@@ -146,6 +146,8 @@ def merge_search_results(first: dict[str, dict], second: dict[str, dict]) -> dic
             "number": max(len(keys), first_entry["number"], second_entry["number"]),
             "keys": keys,
         }
+        if "is_unread" in first_entry:
+            merged[label]["is_unread"] = True
     return merged
 
 

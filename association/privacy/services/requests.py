@@ -13,6 +13,7 @@ from association.people.services.departures import get_email_before_departure
 from association.people.services.staff import check_not_staff, check_rank_allows_action
 from association.privacy.mail_kinds import ERASURE_NOTICE_KIND
 from association.privacy.models import ErasureRequest
+from association.privacy.services import unread_files
 from association.privacy.services.erasure import ErasurePlanLine, erase_person
 from association.privacy.services.erasure_choices import ErasureChoices
 from association.privacy.services.former_identifiers import add_former_identifiers
@@ -21,6 +22,7 @@ from association.privacy.services.remaining_mentions import (
     find_remaining_mentions,
     get_phone_search_terms,
     has_mentions_to_correct,
+    merge_search_results,
 )
 from association.privacy.services.requesters import Requester
 from cms.core import audit
@@ -183,11 +185,14 @@ def grant_request(
         erased["decisions"] = decisions
     if not requester.has_record:
         erased["identities"] = sorted({occurrence.identity.hash for occurrence in requester.occurrences})
-    outcome = erase_person(subject=erased_subject)
+    file_ids = unread_files.find_file_ids(erased_subject)
+    outcome = erase_person(subject=erased_subject, by=by)
     transaction.on_commit(rebuild_later.enqueue)
     request = ErasureRequest.objects.get(pk=request.pk)
     request.outcome = outcome
-    request.remaining_mentions = find_remaining_mentions(subject, phone_numbers)
+    request.remaining_mentions = merge_search_results(
+        unread_files.describe_remaining_files(file_ids), find_remaining_mentions(subject, phone_numbers)
+    )
     _close_request(request, ErasureRequest.State.DONE, "privacy.erase", by, data=erased)
     if email:
         queue_email(

@@ -138,6 +138,20 @@ def test_group_role_stays_with_the_employer_of_the_time(hospital, last_year):
         assert get_rows(other, year, "Groupes de travail") == []
 
 
+def test_erasure_leaves_a_past_group_count_to_the_employer_of_the_time(hospital, last_year):
+    clinic = factories.create_member().organisation
+    person = factories.create_person()
+    moved_on = date(last_year + 1, 1, 1)
+    factories.create_affiliation(person, hospital, end_on=moved_on)
+    factories.create_affiliation(person, clinic, start_on=moved_on)
+    factories.create_group_role(factories.create_working_group(), person)
+
+    erase_person(person=person)
+
+    counts = [get_statement(member, last_year).figures["Membres de groupes"] for member in (hospital, clinic)]
+    assert counts == [1, 0]
+
+
 def test_renewed_mandate_is_one_name_and_an_unpublished_body_gives_none(hospital, last_year):
     person = factories.create_person(first_name="Anne", last_name="Martin")
     seat = row_factories.create_seat(office="president")
