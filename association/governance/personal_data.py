@@ -22,7 +22,7 @@ from association.governance.models import (
 )
 from association.governance.prefecture.changes import get_officer_mandates
 from association.involvements.year import ISSUED_STATEMENT_NOTICE
-from cms.core.dated import ends_after_q, today
+from cms.core.dated import ends_after_q
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, IdentityColumns, active_until, declare_table
@@ -39,12 +39,9 @@ ARCHIVE_RETENTION_POLICY = {
 }
 
 
-def end_mandates(rows: QuerySet[Mandate], subject: Subject) -> None:
-    """End an erased person's current mandates today and delete the future ones, which frees their seats."""
+def erase_mandates(rows: QuerySet[Mandate], subject: Subject) -> None:
+    """Remove an erased person's name from the decisions that gave them their mandates."""
     Mentions(subject).redact_rows(rows, "decision")
-    rows.filter(start_on__gte=today()).delete()
-    running = rows.filter(ends_after_q(today()))
-    running.update(end_on=today(), end_reason=Mandate.EndReason.OTHER)
 
 
 def remove_from_upcoming_meetings(rows: QuerySet[Participant], subject: Subject) -> None:
@@ -114,7 +111,7 @@ declare_table(
         "Motif de fin": "end_reason",
     },
     related=("seat__body",),
-    erase=end_mandates,
+    erase=erase_mandates,
 )
 declare_table(
     "governance.OfficerDetails",

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.db.models import Q, QuerySet
+from django.db.models import Q
 
 from association.membership.document_kinds import YEAR_STATEMENT
 from association.membership.models import ChangeProposal
 from association.organisations.personal_data import PROCESSING_PURPOSE
-from cms.core.dated import ends_after_q, today
 from cms.documents.models import IssuedDocument
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import (
@@ -21,7 +20,7 @@ from cms.privacy.table_policies import (
 )
 
 if TYPE_CHECKING:
-    from cms.privacy.subjects import Subject
+    pass
 
 
 #: The policy for records of what an organisation did through a person acting on its behalf.
@@ -49,19 +48,12 @@ ACCOUNTING_POLICY = {
 DIRECTORY_PURPOSE = "Tenir à jour l’annuaire des adhérents"
 
 
-def end_representations(rows: QuerySet, subject: Subject) -> None:
-    """End the person's terms today, so that e-mails go to the deputy and a new holder can be named."""
-    rows.filter(start_on__gte=today()).delete()
-    rows.filter(ends_after_q(today())).update(end_on=today())
-
-
 declare_table(
     "membership.Representative",
     "Représentation d’une organisation : qualité, dates, décision",
     **ASSOCIATION_RECORD_POLICY,
     person=("person",),
     active_filter=active_until("end_on"),
-    erase=end_representations,
 )
 declare_table(
     "membership.Signature",

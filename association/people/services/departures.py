@@ -54,8 +54,9 @@ def get_email_before_departure(person: Person) -> str | None:
     if not person.has_departed():
         return None
     steps = Step.objects.filter(event__person=person, outcome=DEPARTURE_ACTION, state=Step.State.DONE)
-    result = steps.filter(involvement="").values_list("result", flat=True).last()
-    return result["address"] if result else None
+    # A merge brings the departure of the other record, which may have had no address.
+    results = steps.filter(involvement="").order_by("-pk").values_list("result", flat=True)
+    return next((result["address"] for result in results if result and result["address"]), None)
 
 
 @transaction.atomic

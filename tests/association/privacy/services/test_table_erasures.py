@@ -156,18 +156,11 @@ class TestPeople:
         assert_stored(deputy, deputy_email="", deputy_first_name="", contact_email=deputy.contact_email)
 
 
-@pytest.mark.parametrize("label", ["governance.Mandate", "groups.GroupRole", "membership.Representative"])
-def test_current_term_ends_today_and_future_one_is_deleted(label, subject, person, today):
-    yesterday = today - DAY
-    current = create_row(label, person=person, start_on=yesterday, decision=MENTION)
-    starting = create_row(label, person=person, start_on=today)
-    past = create_row(label, person=person, start_on=yesterday - DAY, end_on=yesterday)
-    with assert_unchanged(past, create_row(label, start_on=yesterday), create_row(label, start_on=today)):
-        erase_rows(label, subject)
-    assert_stored(current, end_on=today)
-    assert_deleted(starting)
-    if label != "membership.Representative":  # The register of members is kept as it is.
-        assert NAME not in read_row(current)["decision"]
+@pytest.mark.parametrize("label", ["governance.Mandate", "groups.GroupRole"])
+def test_term_loses_the_name_in_its_decision(label, subject, person):
+    term = create_row(label, person=person, decision=MENTION)
+    erase_rows(label, subject)
+    assert NAME not in read_row(term)["decision"]
 
 
 class TestMerges:
