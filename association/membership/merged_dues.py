@@ -60,12 +60,13 @@ def _build_step(duplicate: Due, kept: Due) -> ServiceStep:
         f"l’appel {duplicate.invoice.number} ({euros(duplicate.net_amount)})."
     )
     if duplicate.paid:
-        notice += (
-            f" Ce qui en est payé ({euros(duplicate.paid)}) règle l’autre, et le reste est à rembourser."
-        )
+        use = "règle l’autre, et le reste est à rembourser" if kept.outstanding else "est à rembourser"
+        notice += f" Ce qui en est payé ({euros(duplicate.paid)}) {use}."
     recipient = get_invoice_recipient(duplicate.invoice)
     told = [recipient.address] if recipient else []
-    return ServiceStep(duplicate, "Annulée par un avoir", apply, notice, told, issues_document=True)
+    return ServiceStep(
+        duplicate, "Annulée par un avoir", apply, notice, told, credited_invoice=duplicate.invoice
+    )
 
 
 def _cancel(duplicate: Due, kept: Due, user: User | None) -> ServiceResult | None:

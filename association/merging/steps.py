@@ -114,7 +114,7 @@ class ServiceStep:
             undo puts back the columns of the row.
         notice: The French sentences to read first. The merge is refused if they have changed since.
         told: The people, organisations and addresses that the service writes to.
-        issues_document: Whether it issues something, after which the merge cannot be undone.
+        credited_invoice: The invoice for which it issues a credit note. The merge then cannot be undone.
         is_last: Call the service once the rows have moved instead.
     """
 
@@ -123,7 +123,7 @@ class ServiceStep:
     apply: Callable[[Any], object]
     notice: str = ""
     told: Sequence[Model | str | None] = ()
-    issues_document: bool = False
+    credited_invoice: Model | None = None
     is_last: bool = False
 
 

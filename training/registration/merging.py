@@ -88,7 +88,7 @@ def _plan_cancellation(duplicate: Registration, kept: Registration) -> ServiceSt
         partial(_cancel, duplicate, kept),
         notice=" ".join(sentences),
         told=told,
-        issues_document=invoice is not None,
+        credited_invoice=invoice,
     )
 
 

@@ -16,7 +16,9 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
 
 MOVED = "Passe sur la fiche conservée"
-ADJUSTED = "Passe sur la fiche conservée, sans chevaucher ses mandats"
+ADJUSTED = "Passe sur la fiche conservée, avec des dates ajustées"
+DEMOTED = "Devient suppléant, car la fiche conservée a déjà son titulaire"
+CREDITED = "Reçoit un avoir, et passe sur la fiche conservée"
 DROPPED = "En double : un seul reste, sur la fiche conservée"
 DISCARDED = "N’est pas repris"
 
@@ -50,11 +52,11 @@ def _iter_outcomes(plan: MergePlan) -> Iterator[tuple[Model, str]]:
     for _, step in plan.steps:
         if isinstance(step, DropStep):
             yield step.row, DROPPED if step.into or step.covered_by else DISCARDED
-        elif isinstance(step, MoveStep | ChangeStep) and step.joins_periods and _changes_term(step.changes):
+        elif isinstance(step, MoveStep | ChangeStep) and step.changes.keys() & {"kind", "start_on", "end_on"}:
             rows = step.rows if isinstance(step, MoveStep) else [step.row]
-            yield from ((row, ADJUSTED) for row in rows)
-    yield from ((step.row, step.label) for _, step in plan.services if not step.is_last)
-
-
-def _changes_term(changes: dict) -> bool:
-    return not changes.keys().isdisjoint({"kind", "start_on", "end_on"})
+            yield from ((row, DEMOTED if "kind" in step.changes else ADJUSTED) for row in rows)
+    for _, service in plan.services:
+        if not service.is_last:
+            yield service.row, service.label
+        if service.credited_invoice:
+            yield service.credited_invoice, CREDITED

@@ -86,8 +86,8 @@ class MergePlan:
         return [(relation, step) for relation, step in self.steps if isinstance(step, ServiceStep)]
 
     @property
-    def issues_document(self) -> bool:
-        return any(step.issues_document for _, step in self.services)
+    def issues_credit_note(self) -> bool:
+        return any(step.credited_invoice for _, step in self.services)
 
     @property
     def hash(self) -> str:
@@ -101,7 +101,8 @@ class MergePlan:
         told = list(self.mergeable.get_told(self.survivor, self.absorbed))
         for _, step in self.services:
             told += step.told
-        return list(dict.fromkeys(map(str, filter(None, told))))
+        named = {getattr(party, "preferred_email", None) for party in told}
+        return list(dict.fromkeys(str(party) for party in told if party and party not in named))
 
     def get_moved_row_counts(self) -> list[tuple[int, str]]:
         """Return (count, French name) for the rows that move to the surviving record: (3, "postes")."""

@@ -138,6 +138,7 @@ def test_group_role_stays_with_the_employer_of_the_time(hospital, last_year):
         assert get_rows(other, year, "Groupes de travail") == []
 
 
+@pytest.mark.slow
 def test_erasure_leaves_a_past_group_count_to_the_employer_of_the_time(hospital, last_year):
     clinic = factories.create_member().organisation
     person = factories.create_person()

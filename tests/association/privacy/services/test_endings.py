@@ -3,7 +3,8 @@
 from association.life_events.models import LifeEvent
 from association.privacy.services.endings import describe_endings
 from association.privacy.services.erasure import erase_person
-from tests import factories, row_factories
+from tests import factories
+from tests.association.governance import row_factories
 from tests.association.privacy.services.factories import assert_deleted, assert_stored
 from tests.effects import record_effects
 
