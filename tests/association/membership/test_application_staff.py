@@ -70,8 +70,10 @@ def test_application_can_be_admitted_as_it_is_accepted(anonymous_client, backoff
 def test_admitted_applicant_signs_by_link_and_becomes_member(anonymous_client, backoffice_client):
     application, link = create_confirmed_application(anonymous_client)
     membership = review_and_accept(application).membership
+    admit_url = reverse("membership:admit", args=[membership.pk])
+    assert admit_url in backoffice_client.get(action_url("inspect", application)).text
     decided = {"on": f"{timezone.localdate():%d/%m/%Y}", "decision": "CA du jour"}
-    welcome_url = backoffice_client.post(reverse("membership:admit", args=[membership.pk]), decided).url
+    welcome_url = backoffice_client.post(admit_url, decided).url
     page = get_html(backoffice_client.get(welcome_url))
     assert "lien de signature" in page and "À Paul Titulaire" in page
     backoffice_client.post(welcome_url, {"send_email": "on"})
