@@ -9,6 +9,7 @@ from association.involvements.outcomes import Follow, Keep, PassTerm, TermOutcom
 from association.membership.models import SigningLink
 from association.membership.representatives.models import Representative
 from association.membership.representatives.services import (
+    get_fallback_recipients,
     get_people_to_notify,
     reopen_signing_links,
     representatives,
@@ -76,7 +77,11 @@ class EndRepresentation(TermsOutcome):
     def get_details(self, row: Representative, change: Change) -> list[str]:
         if row.kind != Representative.Kind.HOLDER:
             return []
-        return [f"{row.organisation} : plus de représentant titulaire."]
+        details = [f"{row.organisation} : plus de représentant titulaire."]
+        fallback = get_fallback_recipients([row.organisation_id]).get(row.organisation_id)
+        if fallback is None or row.person.emails.filter(address__iexact=fallback.address).exists():
+            details.append("Le réseau n’aura plus aucune adresse où lui écrire : ajoutez-lui un contact.")
+        return details
 
     def get_told(self, row: Representative, change: Change) -> list[Person]:
         return [] if change.kind in DEPARTURES else get_people_to_notify(row.organisation)

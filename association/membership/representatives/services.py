@@ -293,7 +293,12 @@ def get_organisation_recipients(organisations: Iterable[int], on: date | None = 
             by_organisation[holder.organisation_id] = Recipient(
                 address, holder.person.formal_name, holder.person
             )
-    missing = organisation_ids - by_organisation.keys()
+    return by_organisation | get_fallback_recipients(organisation_ids - by_organisation.keys())
+
+
+def get_fallback_recipients(missing: Collection[int]) -> dict[int, Recipient]:
+    """Return, by primary key, who gets the e-mail of organisations that have no holder to write to."""
+    by_organisation: dict[int, Recipient] = {}
     contacts = OrganisationContact.objects.filter(organisation__in=missing, role__in=[Role.CORRESPONDENT, ""])
     contacts = contacts.exclude(email="").order_by("-role", "sort_order")
     for contact in contacts.select_related("organisation"):

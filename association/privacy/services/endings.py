@@ -78,6 +78,9 @@ def _iter_held_rows(change: Change, user: User | None) -> Iterator[tuple[Involve
     """Yield each row with the first outcome that takes it from the person, or None if it must pass on."""
     reading = get_reading(change, user)
     for involvement in get_all_involvements():
+        # An address may be shared, so staff sort the rows that only bear it (erasure_choices.py).
+        if involvement.person == ("email",):
+            continue
         declared = [
             outcome for outcome in involvement.outcomes.get(change.kind, ()) if not isinstance(outcome, Keep)
         ]

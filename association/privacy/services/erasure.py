@@ -107,7 +107,9 @@ def erase_person(
 def erase_subject(subject: Subject, *, is_purge: bool = False, by: User | None = None) -> dict[str, list]:
     """Apply every table's erasure policy to a subject, and return counts as `erase_person` does."""
     with LogContext(user=get_active_log_context().user) as context:
-        for person in Person.objects.filter(pk=subject.person_id or 0):
+        # A purge reaches only those who hold nothing.
+        person = None if is_purge else Person.objects.filter(pk=subject.person_id or 0).first()
+        if person:
             end_all_held_by(person, by)
         outcome = _erase_rows(replace(subject, is_purge=is_purge))
     # The audit entries that the erasure itself created, such as a cancelled registration, also name the

@@ -2,6 +2,7 @@
 
 import pytest
 from django.contrib.contenttypes.models import ContentType
+from django.urls import reverse
 
 from association.merging.models import Merge, PossibleDuplicate
 from association.people.models import Affiliation, Person
@@ -125,7 +126,7 @@ def test_merged_record_url_redirects_to_surviving_record(
 def test_merge_can_be_started_from_detail_page(backoffice_client, duplicate_people):
     survivor, absorbed = duplicate_people
     url = f"/admin/doublons/personnes/{absorbed.pk}/avec/"
-    assert url in backoffice_client.get(f"/admin/person/inspect/{absorbed.pk}/").text
+    assert url in backoffice_client.get(reverse("life_event_person", args=[absorbed.pk])).text
     assert backoffice_client.get(url).status_code == 200
     response = backoffice_client.post(url, {"other": survivor.pk})
     assert response.headers["Location"] in (compare(survivor, absorbed), compare(absorbed, survivor))
