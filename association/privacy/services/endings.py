@@ -48,8 +48,8 @@ def describe_endings(person: Person, user: User) -> list[Ending]:
     return endings
 
 
-def end_all_held_by(person: Person, user: User | None) -> None:
-    """End all that a person holds, whatever the user's roles and the modules that are off.
+def end_all_held_by(person: Person, user: User | None) -> bool:
+    """End all that a person holds, whatever roles and modules, and return whether there was anything.
 
     No event is stored, since its steps would keep their data.
 
@@ -68,6 +68,7 @@ def end_all_held_by(person: Person, user: User | None) -> None:
                 outcome.apply(held, change, user)
             except BusinessRuleError as error:
                 raise BusinessRuleError(f"{involvement.label} : {error}") from None
+    return bool(work)
 
 
 def _get_change(person: Person) -> Change:

@@ -13,6 +13,7 @@ from association.people.models import Person, User
 from association.people.services.staff import check_not_staff
 from association.privacy.services.endings import end_all_held_by
 from association.privacy.services.export import count_rows_by_table
+from association.privacy.services.review import find_keys
 from association.privacy.services.subjects import build_subject, get_linked_subjects
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
@@ -107,11 +108,7 @@ def erase_person(
 def erase_subject(subject: Subject, *, is_purge: bool = False, by: User | None = None) -> dict[str, list]:
     """Apply every table's erasure policy to a subject, and return counts as `erase_person` does."""
     with LogContext(user=get_active_log_context().user) as context:
-        # A purge reaches only those who hold nothing.
-        person = None if is_purge else Person.objects.filter(pk=subject.person_id or 0).first()
-        if person:
-            end_all_held_by(person, by)
-        outcome = _erase_rows(replace(subject, is_purge=is_purge))
+        outcome = _erase_rows(replace(subject, is_purge=is_purge), by)
     # The audit entries that the erasure itself created, such as a cancelled registration, also name the
     # person.
     AuditEntry.objects.filter(uuid=context.uuid).erase_values()
@@ -120,20 +117,23 @@ def erase_subject(subject: Subject, *, is_purge: bool = False, by: User | None =
     return outcome
 
 
-def _erase_rows(subject: Subject) -> dict[str, list]:
+def _erase_rows(subject: Subject, by: User | None) -> dict[str, list]:
     policies = sorted(get_table_policies(), key=lambda policy: (not policy.erase_first, policy.erase_last))
     if subject.is_purge:
         policies = [policy for policy in policies if not policy.outlives_purge]
     # All rows are selected before any is erased, because some can only be found through others.
-    keys_by_policy = [
-        (policy, list(policy.get_rows(subject).values_list("pk", flat=True))) for policy in policies
-    ]
+    keys_by_policy = [(policy, find_keys(policy, subject)) for policy in policies]
+    outcome = {
+        policy.model: [Erasure(policy.erasure).value, len(keys)] for policy, keys in keys_by_policy if keys
+    }
+    # A purge reaches only those who hold nothing.
+    person = None if subject.is_purge else Person.objects.filter(pk=subject.person_id or 0).first()
+    if person and end_all_held_by(person, by):
+        # The services have written e-mails and log entries that name the person.
+        keys_by_policy = [(policy, keys | find_keys(policy, subject)) for policy, keys in keys_by_policy]
     claimant = replace(subject, emails=(*subject.emails, *subject.shared_emails), is_limited_to_rows=True)
-    outcome = {}
     for policy, keys in keys_by_policy:
         if claimed := {key for key in keys if (policy.model, key) in subject.claimed_rows}:
             policy.erase_rows(policy.table.filter(pk__in=claimed), claimant)
-        policy.erase_rows(policy.table.filter(pk__in=set(keys) - claimed), subject)
-        if keys:
-            outcome[policy.model] = [Erasure(policy.erasure).value, len(keys)]
+        policy.erase_rows(policy.table.filter(pk__in=keys - claimed), subject)
     return outcome

@@ -66,6 +66,8 @@ NEEDED = (
 #: Extra values that make a row consistent, keyed by column name or by table and column.
 WANTED = {
     "finance.Invoice.rejected_on": date(2026, 1, 5),
+    "care.Entry.directory": "tumorboard",
+    "life_events.Step.journal": [{"model": "people.person", "pk": 0, "before": {"notes": NAMED}}],
     "observatory.Alert.cause": "real",
     "observatory.IndicatorValue.numerator": 1,
     "custom_values": {},
