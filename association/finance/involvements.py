@@ -15,8 +15,10 @@ from association.finance.customer_accounts import Account, describe_account
 from association.finance.models import Invoice, Payment
 from association.finance.outcomes import KeepCredit, KeepOwed, ReaddressInvoice, WriteOffInvoice
 from association.finance.querysets import IS_OWED_BACK, WHOLE_LEDGER_PERMISSION, build_credit, build_is_unpaid
+from association.finance.resending import ResendInvoice
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
+from association.involvements.resending import on_new_address
 from association.involvements.sentences import offer_transitions
 from association.organisations.involvements import BorneAddresses
 from association.people.models import User
@@ -90,8 +92,11 @@ class Invoices(LedgerInvolvement[Invoice]):
     permissions = (VIEW_PERMISSION,)
     start = "issued_on"
     position = 10
-    outcomes = dict.fromkeys(CLOSING_EVENTS, (KeepOwed(), WriteOffInvoice()))
-    unaffected_by = ALL_EVENTS - CLOSING_EVENTS
+    outcomes = {
+        **dict.fromkeys(CLOSING_EVENTS, (KeepOwed(), WriteOffInvoice())),
+        **on_new_address(ResendInvoice()),
+    }
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     @cached_property
     def is_unpaid(self) -> Q:

@@ -44,6 +44,10 @@ class InvoiceLink(PersonalLink[Invoice]):
             if successor := get_successors().get(organisation):
                 yield from _get_readers(successor)
 
+    def get_required_email(self) -> str:
+        """End a link that names no reader once the invoice is sent to another address."""
+        return super().get_required_email() if self.recipient else self.target.email
+
     def is_valid(self) -> bool:
         if self.recipient or self.target.email or not self.target.organisation_id:
             return True

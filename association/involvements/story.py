@@ -8,12 +8,13 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from django.db.models import BooleanField, ExpressionWrapper, Model, QuerySet
+from django.urls import reverse
 from django.utils import timezone
 
 from association.involvements.presence import find_absent_codes
@@ -26,6 +27,7 @@ from association.involvements.registry import (
     Topic,
     get_involvements,
 )
+from association.involvements.resending import ROW_PARAMETER, find_resend, get_row_key
 from cms.core.dated import get_last_day, today
 
 if TYPE_CHECKING:
@@ -137,11 +139,21 @@ class Story:
                 rows = self._select(involvement, keys)[: involvement.max_held]
             else:
                 rows = self._load(involvement, keys).values()
-            sentences = [involvement.describe(row, self.reading) for row in rows]
+            sentences = [self._describe_held(involvement, row) for row in rows]
             actions = involvement.get_actions(self.reading)
             if sentences or actions:
                 holdings.append(Holding(involvement, sentences, actions, len(keys) - len(sentences)))
         return holdings
+
+    def _describe_held(self, involvement: Involvement, row: Model) -> Sentence:
+        """Return the sentence of a current row, with « Renvoyer » if its e-mail can be sent again."""
+        sentence = involvement.describe(row, self.reading)
+        resend = find_resend(involvement) if self.reading.is_person else None
+        if resend is None or not (resend.is_allowed(self.reading.user) and resend.is_awaited(row)):
+            return sentence
+        query = {ROW_PARAMETER: get_row_key(involvement, row)}
+        url = reverse("person:resend", args=[self.reading.record.pk], query=query)
+        return replace(sentence, actions=[*sentence.actions, Action("Renvoyer", url)])
 
     def get_current_rows(self, involvement: Involvement) -> list[Model]:
         """Return the current rows of an involvement, in the order of its `prepare()`."""

@@ -47,6 +47,9 @@ class DatePollLink(PersonalLink):
     def get_recipient(self) -> Person:
         return self.target.person
 
+    def is_valid(self) -> bool:
+        return self.target.is_still_asked()
+
 
 @dataclass(frozen=True)
 class DateResult:
@@ -246,21 +249,26 @@ def _email_unanswered(poll: DatePoll, slots: list[Slot], occasion: str, **contex
         row
         for row in _get_invitees(poll)
         if row.person.preferred_email and any(slot.key not in row.answers for slot in slots)
+        if row.is_still_asked()
     ]
-    dates = [format_meeting_time(slot) for slot in slots]
     for invitee in invitees:
-        queue_email(
-            kind="meetings.date_poll",
-            to=invitee.person.preferred_email,
-            template="association/meetings/emails/date_poll.html",
-            context={
-                "poll": poll,
-                "person": invitee.person,
-                "dates": dates,
-                **context,
-                "link": DatePollLink(invitee).url,
-            },
-            recipient=invitee.person,
-            key=f"meetings.date_poll:{invitee.pk}:{occasion}",
-        )
+        email_invitee(invitee, slots, occasion, **context)
     return describe_email_count(len(invitees))
+
+
+def email_invitee(invitee: DatePollInvitee, slots: list[Slot], occasion: str, **context: bool) -> None:
+    dates = [format_meeting_time(slot) for slot in slots]
+    queue_email(
+        kind="meetings.date_poll",
+        to=invitee.person.preferred_email,
+        template="association/meetings/emails/date_poll.html",
+        context={
+            "poll": invitee.poll,
+            "person": invitee.person,
+            "dates": dates,
+            **context,
+            "link": DatePollLink(invitee).url,
+        },
+        recipient=invitee.person,
+        key=f"meetings.date_poll:{invitee.pk}:{occasion}",
+    )

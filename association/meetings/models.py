@@ -8,6 +8,7 @@ from django.utils import timezone
 from association.meetings.schedule import Slot
 from cms.core.account_field import account_field
 from cms.core.cleaners import MAX_URL_LENGTH
+from cms.core.dated import ends_after_q, today
 
 
 class BaseMeeting(models.Model):
@@ -111,6 +112,14 @@ class DatePollInvitee(models.Model):
         """Whether the person has answered for every date that is proposed now."""
         return all(slot.key in self.answers for slot in self.poll.slots)
 
+    def is_still_asked(self) -> bool:
+        """Return False once the person has left the group or the body that asks them."""
+        for model in DatePollOwner.__subclasses__():
+            if owner := model._default_manager.filter(date_poll=self.poll_id).first():
+                terms = owner.get_polled_terms().filter(person=self.person_id)
+                return terms.filter(ends_after_q(today())).exists() or not terms.exists()
+        return True
+
 
 class DatePollOwner(models.Model):
     """A group or a governing body, which runs one date poll at a time."""
@@ -127,3 +136,7 @@ class DatePollOwner(models.Model):
 
     class Meta:
         abstract = True
+
+    def get_polled_terms(self) -> models.QuerySet:
+        """Return the roles or the mandates, past ones included, for which people are asked."""
+        raise NotImplementedError

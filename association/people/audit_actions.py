@@ -15,6 +15,7 @@ audit.register(
         "people.prefer_email": "Adresse préférée changée",
         "people.remove_email": "Adresse retirée",
         "people.replace_email": "Adresse remplacée",
+        "people.resend": "E-mail renvoyé",
         "people.revoke_calendar": "Adresse de l’agenda révoquée",
         "people.consent": "Réponse à une demande de consentement",
         "people.read_interests": "Déclaration d’intérêts consultée",

@@ -14,6 +14,7 @@ from association.merging.steps import (
     MergeObstacle,
     ServiceStep,
 )
+from association.people.addresses.sign_in import forget_addresses_of
 from association.people.models import Person, PersonEmail, User
 from association.people.services import account_names, staff
 from association.people.services.account_detaching import secure_reclaimed_person
@@ -206,6 +207,7 @@ def handle_merge_undone(
     for person in (survivor, absorbed):
         if person.user:
             account_names.sync_account_name(user=person.user)
+            forget_addresses_of(absorbed if person is survivor else survivor, account=person.user)
         own_emails = set(person.emails.trusted().values_list("address", flat=True))
         foreign_accounts = before.account_emails - _get_account_emails(person)
         foreign_recipients = link_recipients - own_emails

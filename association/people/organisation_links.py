@@ -16,6 +16,7 @@ from association.people.models import Person
 from association.people.recipients import get_billing_recipient
 from cms.links.tokens import PersonalLink
 from cms.mail.models import Message
+from cms.mail.repeats import is_sending_again
 from cms.mail.services import AttachmentFile, queue_email
 
 Role = OrganisationContact.Role
@@ -119,6 +120,8 @@ def send_copies(
         key: What identifies an e-mail that has several originals, so that it is copied once.
         links_to_page: False when the page is about to close.
     """
+    if is_sending_again():
+        return
     copy = Copy(addressee or original.address, organisation)
     for address in get_copy_addresses(organisation, original.address, role):
         page_url = get_page_url(organisation, address) if links_to_page else ""

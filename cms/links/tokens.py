@@ -102,7 +102,8 @@ class PersonalLink[Target: Model]:
         """Return an e-mail address that must remain the person's for the link to work, or "".
 
         By default this is the address at which they are written to. If only a third party gave it, whoever
-        made it up also loses the link once the person is known at a more reliable one.
+        made it up also loses the link once the person is known at a more reliable one. A link
+        without a person may return an address of its target, and then ends when that address is changed.
         """
         if self.person is None:
             return ""
@@ -185,6 +186,8 @@ class PersonalLink[Target: Model]:
             return None
         if link.person and not link._is_valid_for_person(link.person, email_hash, known_recovery):
             return None
+        if link.person is None and email_hash and not link._has_same_mailbox(email_hash):
+            return None
         return link if link.is_valid() and not link.is_revoked() else None
 
     @classmethod
@@ -235,6 +238,9 @@ class PersonalLink[Target: Model]:
             return not self.has_lost_mailbox(person)
         emails = person.get_trusted_emails() if self.ends_with_unverified_email else person.get_emails()
         return any(matches_any_signature(email_hash, self._hash(email)) for email in emails)
+
+    def _has_same_mailbox(self, email_hash: str) -> bool:
+        return matches_any_signature(email_hash, self._hash(self.get_required_email()))
 
     def has_lost_mailbox(self, person: Person) -> bool:
         """Return whether a link that names no address may have gone to a mailbox that the person has lost."""

@@ -27,6 +27,7 @@ from cms.mail.models import Attachment, Message, MessageEvent, State, get_refere
 from cms.mail.personal_links import has_personal_link, may_invite_replies, replace_wide_links
 from cms.mail.plain_text import html_to_plain_text
 from cms.mail.rendering import render_email
+from cms.mail.repeats import get_repeat_key, is_sending_again
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -62,7 +63,7 @@ def queue_email(
             rendered.
         options: The other arguments of queue_raw_email(). `kind` and `to` are required.
     """
-    if key and (existing := Message.objects.filter(key=_shorten_key(key)).first()):
+    if key and not is_sending_again() and (existing := Message.objects.filter(key=_shorten_key(key)).first()):
         return existing
     rendered = render_email(template, {**context, "recipient_email": extract_email_address(options["to"])})
     return queue_raw_email(
@@ -150,6 +151,8 @@ def queue_raw_email(
         "not_before": not_before,
         **invitation_fields,
     }
+    if key and is_sending_again() and Message.objects.filter(key=_shorten_key(key)).exists():
+        key = get_repeat_key(key)
     if key:
         message, created = Message.objects.get_or_create(
             key=_shorten_key(key), defaults=content | {"message_id": make_message_id()}

@@ -8,9 +8,11 @@ from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, DEPARTURES, Change
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
+from association.involvements.resending import on_new_address
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.french import french_date
 from knowledge.guidelines.outcomes import KeepAuthor, PassReview, WithdrawReview
+from knowledge.guidelines.resending import ResendReviewLink
 from knowledge.models import GuidelineAuthor, GuidelineReview
 
 VIEW_PERMISSIONS = ("knowledge.view_guidelinelifecycle",)
@@ -70,7 +72,10 @@ class GuidelinesReviewed(Involvement[GuidelineReview]):
     start = "asked_on"
     line = Line.OPEN
     position = 66
-    outcomes = dict.fromkeys(DEPARTURES, [WithdrawReview(), PassReview()])
+    outcomes = {
+        **dict.fromkeys(DEPARTURES, [WithdrawReview(), PassReview()]),
+        **on_new_address(ResendReviewLink()),
+    }
     unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[GuidelineReview]:

@@ -8,12 +8,14 @@ from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
+from association.involvements.resending import on_new_address
 from association.involvements.sentences import add_parties, describe_period
 from cms.backoffice.display import link_to_record, status_tag
 from cms.core.french import format_count
 from observatory.models import Answer, Difficulty, Sentinel
 from observatory.sentinels.models import build_is_urgent
 from observatory.sentinels.outcomes import EndSentinel, KeepSentinel, PassSentinel, TransferSentinel
+from observatory.sentinels.resending import ResendSurvey
 from observatory.tones import get_severity_tone
 
 
@@ -34,6 +36,7 @@ class Sentinels(Involvement[Sentinel]):
         **dict.fromkeys(MOVES, [EndSentinel(), PassSentinel(), KeepSentinel()]),
         **dict.fromkeys(DEPARTURES, [EndSentinel(), PassSentinel()]),
         EventKind.ABSORPTION: [TransferSentinel(), EndSentinel(), KeepSentinel()],
+        **on_new_address(ResendSurvey()),
     }
     unaffected_by = ALL_EVENTS.difference(outcomes)
 

@@ -120,7 +120,7 @@ def send_survey_emails(cycle: Cycle, on: date) -> None:
         if not reminding:
             recipients = recipients[:1]
         for sentinel in recipients:
-            _queue_survey_email(answer, cycle, sentinel, reminding)
+            queue_survey_email(answer, cycle, sentinel, reminding)
 
 
 def get_survey_email_key_prefix(answer: Answer) -> str:
@@ -128,7 +128,7 @@ def get_survey_email_key_prefix(answer: Answer) -> str:
     return f"observatory.ask:{answer.pk}:"
 
 
-def _queue_survey_email(answer: Answer, cycle: Cycle, sentinel: Sentinel, reminding: bool) -> None:
+def queue_survey_email(answer: Answer, cycle: Cycle, sentinel: Sentinel, reminding: bool) -> None:
     address = sentinel.person.preferred_email
     queue_email(
         kind="observatory.ask",

@@ -87,19 +87,25 @@ def send_submission_emails(submissions: Sequence[Submission], occasion: str, onc
         else:
             recipients = usual_recipients.get(submission.organisation_id, [])
         for recipient in recipients:
-            queue_email(
-                kind="observatory.submission",
-                to=recipient.address,
-                template="observatory/submissions/emails/submission.html",
-                context={
-                    "name": recipient.name,
-                    "submission": submission,
-                    "occasion": occasion,
-                    "path": SubmissionLink(submission, recipient.reader).path,
-                },
-                recipient=recipient.record,
-                key=f"observatory.submission:{submission.pk}:{occasion}:{once}:{recipient.address}",
-            )
+            queue_submission_email(submission, recipient, occasion, once)
+
+
+def queue_submission_email(
+    submission: Submission, recipient: Recipient, occasion: str, once: str | int = ""
+) -> None:
+    queue_email(
+        kind="observatory.submission",
+        to=recipient.address,
+        template="observatory/submissions/emails/submission.html",
+        context={
+            "name": recipient.name,
+            "submission": submission,
+            "occasion": occasion,
+            "path": SubmissionLink(submission, recipient.reader).path,
+        },
+        recipient=recipient.record,
+        key=f"observatory.submission:{submission.pk}:{occasion}:{once}:{recipient.address}",
+    )
 
 
 # Collections: opening, reminders and closing.

@@ -8,10 +8,12 @@ from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, DEPARTURES
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
+from association.involvements.resending import on_new_address
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.french import french_date
 from steering.acknowledgements.models import Acknowledgement
 from steering.acknowledgements.outcomes import WithdrawAcknowledgement
+from steering.acknowledgements.resending import ResendReadingRequest
 
 
 @register
@@ -24,7 +26,10 @@ class Acknowledgements(Involvement[Acknowledgement]):
     start = "dated_on"
     line = Line.OPEN
     position = 75
-    outcomes = dict.fromkeys(DEPARTURES, [WithdrawAcknowledgement()])
+    outcomes = {
+        **dict.fromkeys(DEPARTURES, [WithdrawAcknowledgement()]),
+        **on_new_address(ResendReadingRequest()),
+    }
     unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[Acknowledgement]:

@@ -49,6 +49,10 @@ class AcknowledgementLink(PersonalLink):
     def get_recipient(self) -> Person | None:
         return self.target.person
 
+    def get_required_email(self) -> str:
+        account = self.target.account
+        return account.email if account and not self.person else super().get_required_email()
+
     def is_valid(self) -> bool:
         column, audience_ids = get_round_audience(self.target.round)
         return getattr(self.target, column) in audience_ids
@@ -84,19 +88,24 @@ def _email_pending_readers(round: AcknowledgementRound, occasion: str = "") -> N
         occasion: A key of REMINDER_OFFSETS, or "" for the first request.
     """
     column, audience_ids = get_round_audience(round)
-    deadline = f" avant le {french_date(round.due_on)}" if round.due_on >= today() else ""
     for acknowledgement in get_pending_acknowledgements(round):
         if acknowledgement.address and getattr(acknowledgement, column) in audience_ids:
-            send_reminder_email(
-                acknowledgement.address,
-                f"{SUBJECTS[occasion]} : {round}",
-                f"Ce texte du réseau vous concerne : « {round} ». Merci de le lire{deadline}, puis de "
-                f"confirmer votre lecture. Ce lien personnel est destiné {elide('à', acknowledgement)}.",
-                key=f"reading:{acknowledgement.pk}:{occasion}",
-                path=AcknowledgementLink(acknowledgement).path,
-                button_label="Lire et confirmer",
-                recipient=acknowledgement.person,
-            )
+            email_reader(acknowledgement, occasion)
+
+
+def email_reader(acknowledgement: Acknowledgement, occasion: str = "") -> None:
+    round = acknowledgement.round
+    deadline = f" avant le {french_date(round.due_on)}" if round.due_on >= today() else ""
+    send_reminder_email(
+        acknowledgement.address,
+        f"{SUBJECTS[occasion]} : {round}",
+        f"Ce texte du réseau vous concerne : « {round} ». Merci de le lire{deadline}, puis de "
+        f"confirmer votre lecture. Ce lien personnel est destiné {elide('à', acknowledgement)}.",
+        key=f"reading:{acknowledgement.pk}:{occasion}",
+        path=AcknowledgementLink(acknowledgement).path,
+        button_label="Lire et confirmer",
+        recipient=acknowledgement.person,
+    )
 
 
 @transaction.atomic

@@ -23,6 +23,7 @@ from association.membership.confirmations.services.confirmations import Confirma
 from association.membership.joining.services.applications import ApplicationLink
 from association.membership.joining.services.signing import SignatureLink
 from association.merging.services.merging import merge
+from association.people.addresses.doors import change_address
 from association.people.models import PersonEmail
 from association.people.organisation_links import OrganisationLink
 from association.people.personal_calendar.services import CalendarFeedLink, CalendarPageLink
@@ -269,12 +270,22 @@ class LinksSurvive(TestCase):
         personal_links = {name for name, (_, person) in self.known.items() if person}
         assert personal_links - self.closed() == set()
 
-    def test_links_still_work_after_email_address_changes(self):
-        """The review link is the exception: a confidential draft requires the original address."""
-        for person in get_recipients(self.known):
-            person.emails.all().delete()
-            PersonEmail.objects.create(person=person, address=f"nouvelle.{person.pk}@exemple.invalid")
-        assert self.closed() == {"guideline_review"}
+    def test_links_end_with_the_mailbox_that_they_were_sent_to(self):
+        """They survive a new preferred address. Whoever reads a lost mailbox can only unsubscribe it."""
+        people = get_recipients(self.known)
+        lost = {person: person.preferred_email for person in people}
+        for person in people:
+            person.emails.update(preferred=False)
+            PersonEmail.objects.create(
+                person=person, address=f"n.{person.pk}@exemple.invalid", preferred=True
+            )
+        assert self.closed() == set()
+        administrator = factories.UserFactory(is_superuser=True)
+        for person, former in lost.items():
+            address = f"n.{person.pk}@exemple.invalid"
+            change_address(person=person, former=former or "", address=address, user=administrator)
+        sent_links = {name for name, (_, person) in self.known.items() if lost.get(person)}
+        assert sent_links - self.closed() == {"newsletter_unsubscribe"}
 
     def test_links_sent_to_unverified_email_expire_once_it_is_superseded(self):
         """Whoever supplied the address loses access, except to the links listed in the security docs."""
@@ -294,4 +305,4 @@ class LinksSurvive(TestCase):
         still_open |= {"newsletter_preferences", "newsletter_unsubscribe"}
         assert unverified_links.keys() - self.closed(unverified_links) == still_open
         PersonEmail.objects.filter(address__startswith="dite.").delete()
-        assert unverified_links.keys() - self.closed(unverified_links) == still_open
+        assert unverified_links.keys() - self.closed(unverified_links) == {"newsletter_unsubscribe"}

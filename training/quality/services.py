@@ -274,6 +274,10 @@ class PartnerOpinionLink(PersonalLink):
     def get_recipient(self) -> Person | None:
         return self.target.person
 
+    def get_required_email(self) -> str:
+        employer = self.target.organisation
+        return employer.email if employer and not self.person else super().get_required_email()
+
 
 @transaction.atomic
 def record_partner_opinion(*, opinion: PartnerOpinion, mark: int, comment: str) -> PartnerOpinion:

@@ -11,6 +11,7 @@ audit.register(
         "registration.offer_to_all": "Place libre proposée à toute la liste d’attente",
         "registration.say": "Besoins particuliers modifiés",
         "registration.change_choices": "Choix modifiés",
+        "registration.move_order": "Adresse de qui a commandé remplacée",
         "registration.correct_name": "Nom corrigé",
         "registration.change_employer": "Employeur changé",
         "registration.keep_employer": "Place laissée au titre de l’ancien employeur",

@@ -16,6 +16,7 @@ from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
+from association.involvements.resending import on_new_address
 from association.involvements.sentences import add_parties, join_parts
 from association.involvements.year import Year, YearFacts
 from cms.backoffice.display import link_to_record, status_tag
@@ -34,6 +35,7 @@ from training.registration.outcomes import (
     PassSeatToAbsorber,
     WithdrawSeat,
 )
+from training.registration.resending import ResendRegistration
 from training.registration.rules.lifecycle import State
 from training.registration.tones import get_state_tone
 
@@ -96,8 +98,9 @@ class Registrations(BaseRegistrations):
     outcomes = {
         **dict.fromkeys(MOVES, (KeepSeat(), KeepSeatAndPayer(), CancelSeat(), PassSeat())),
         **dict.fromkeys(DEPARTURES, (WithdrawSeat(), PassSeat())),
+        **on_new_address(ResendRegistration()),
     }
-    unaffected_by = ALL_EVENTS - MOVES - DEPARTURES
+    unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[Registration]:
         took_place = When(

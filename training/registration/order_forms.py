@@ -269,3 +269,9 @@ class OrderForm(PayerFields, HoneypotForm):
             "fee": self.fee(),
             "lines": [OrderLine(line.newcomer, line.get_choices()) for line in self.lines],
         }
+
+
+class TypedAddressForm(forms.Form):
+    """The correction of an address by whoever typed it in an order."""
+
+    address = CanonicalEmailField(label="Adresse e-mail", max_length=254)

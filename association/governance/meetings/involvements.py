@@ -21,6 +21,7 @@ from association.governance.meetings.outcomes import (
     RemoveGuest,
     WithdrawRequest,
 )
+from association.governance.meetings.resending import ResendApprovalRequest, ResendDatePoll
 from association.governance.models import Approval, Body, Mandate, Meeting, Participant, Presence, Proxy
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
 from association.involvements.registry import (
@@ -32,6 +33,7 @@ from association.involvements.registry import (
     declare_no_involvement,
     register,
 )
+from association.involvements.resending import on_new_address
 from association.involvements.sentences import add_parties, join_parts
 from association.involvements.year import Year, YearFacts
 from association.meetings.models import DatePollInvitee
@@ -266,8 +268,9 @@ class Approvals(Involvement[Approval]):
     outcomes = {
         EventKind.RETIREMENT: (WithdrawRequest(), KeepSignature()),
         EventKind.DEATH: (WithdrawRequest(),),
+        **on_new_address(ResendApprovalRequest()),
     }
-    unaffected_by = PERSON_EVENTS - DEPARTURES
+    unaffected_by = PERSON_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[Approval]:
         """Return the approvals that were given, and those that the meeting still awaits."""
@@ -306,8 +309,11 @@ class DatePolls(Involvement[DatePollInvitee]):
     person = ("person",)
     line = Line.OPEN
     position = 70
-    outcomes = dict.fromkeys(DEPARTURES, (LeavePoll(),))
-    unaffected_by = PERSON_EVENTS - DEPARTURES
+    outcomes = {
+        **dict.fromkeys(DEPARTURES, (LeavePoll(),)),
+        **on_new_address(ResendDatePoll()),
+    }
+    unaffected_by = PERSON_EVENTS.difference(outcomes)
 
     def filter_readable(self, rows: QuerySet[DatePollInvitee], user: User) -> QuerySet[DatePollInvitee]:
         """Keep the polls of the bodies. That of a working group is read only by its leads, in Mon espace."""

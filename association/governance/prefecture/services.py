@@ -134,13 +134,17 @@ def request_officer_details(*, user: User | None = None) -> list[Person]:
     if not people:
         raise BusinessRuleError("Personne n’est à relancer : saisissez les informations qui manquent.")
     for person in people:
-        queue_email(
-            kind=DETAILS_REQUEST_KIND,
-            to=person.preferred_email,
-            template="association/governance/prefecture/emails/officer_details.html",
-            context={"person": person, "link": OfficerDetailsLink(person).url},
-            recipient=person,
-            key=f"{DETAILS_REQUEST_KIND}:{person.pk}:{today()}",
-        )
-        audit.record(person, "governance.request_officer_details", user=user)
+        request_details(person, user)
     return people
+
+
+def request_details(person: Person, user: User | None) -> None:
+    queue_email(
+        kind=DETAILS_REQUEST_KIND,
+        to=person.preferred_email,
+        template="association/governance/prefecture/emails/officer_details.html",
+        context={"person": person, "link": OfficerDetailsLink(person).url},
+        recipient=person,
+        key=f"{DETAILS_REQUEST_KIND}:{person.pk}:{today()}",
+    )
+    audit.record(person, "governance.request_officer_details", user=user)

@@ -8,6 +8,7 @@ from django.utils.html import format_html
 
 from association.governance.meetings.involvements import VIEW_MEETINGS, describe_meeting
 from association.governance.meetings.outcomes import FollowRoll
+from association.governance.meetings.resending import ResendConsultation
 from association.governance.models import Candidate, Meeting, Participant, Resolution, WrittenVote
 from association.governance.votes.outcomes import (
     CANDIDACY_OUTCOMES,
@@ -25,6 +26,7 @@ from association.involvements.registry import (
     declare_no_involvement,
     register,
 )
+from association.involvements.resending import on_new_address
 from association.involvements.sentences import add_parties, offer_transitions
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import today
@@ -95,9 +97,12 @@ class Consultations(Involvement[Participant]):
     start = "meeting__convened_at"
     line = Line.OPEN
     position = 65
-    outcomes = dict.fromkeys(
-        (*MOVES, *DEPARTURES, EventKind.COLLEGE, EventKind.LEAVING, EventKind.ABSORPTION), (FollowRoll(),)
-    )
+    outcomes = {
+        **dict.fromkeys(
+            (*MOVES, *DEPARTURES, EventKind.COLLEGE, EventKind.LEAVING, EventKind.ABSORPTION), (FollowRoll(),)
+        ),
+        **on_new_address(ResendConsultation()),
+    }
     unaffected_by = ALL_EVENTS - outcomes.keys()
 
     def get_held_filter(self, change: Change) -> Q:

@@ -78,6 +78,9 @@ class WorkingGroup(ShippedDataModel, DatePollOwner, GeneratedSlugModel):
                 {"tumour_site": "Choisissez la localisation pour laquelle l’orientation sera affichée."}
             )
 
+    def get_polled_terms(self) -> models.QuerySet:
+        return self.roles.all()
+
 
 class StatusPeriod(Dated):
     """A period during which a group is active or suspended. On a day that no period covers, it is closed."""

@@ -11,10 +11,12 @@ from django.utils.text import capfirst
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, ORGANISATION_EVENTS, EventKind
 from association.involvements.outcomes import Follow
 from association.involvements.registry import Line, Reading, Sentence, register
+from association.involvements.resending import on_new_address
 from association.involvements.sentences import offer_transitions
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
 from association.membership.confirmations.outcomes import AskSuccessor, StopAsking
+from association.membership.confirmations.resending import ResendConfirmationRequest
 from association.membership.involvements import MembershipInvolvement
 from association.membership.models import ChangeProposal, Confirmation, Membership
 from association.membership.outcomes import ENDINGS
@@ -72,6 +74,7 @@ class Confirmations(MembershipInvolvement[Confirmation]):
             MOVES | DEPARTURES, (AskSuccessor("La prochaine relance ira au représentant du jour"),)
         ),
         **dict.fromkeys(ENDINGS, (StopAsking("N’est plus attendue une fois l’adhésion terminée"),)),
+        **on_new_address(ResendConfirmationRequest()),
     }
     unaffected_by = ALL_EVENTS - outcomes.keys()
 

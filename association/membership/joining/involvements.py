@@ -10,10 +10,12 @@ from django.utils.html import format_html
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, ORGANISATION_EVENTS, EventKind
 from association.involvements.outcomes import Follow
 from association.involvements.registry import Action, Line, Reading, Sentence, register
+from association.involvements.resending import on_new_address
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
 from association.membership.involvements import CHANGE_PERMISSION, MembershipInvolvement
 from association.membership.joining.outcomes import RevokeSigningLink
+from association.membership.joining.resending import ResendSigningLink
 from association.membership.joining.rules.campaigns import CampaignState
 from association.membership.models import Application, Signature, SigningLink
 from association.membership.outcomes import ENDINGS
@@ -97,6 +99,7 @@ class SigningLinks(MembershipInvolvement[SigningLink]):
     outcomes = {
         **dict.fromkeys(MOVES | DEPARTURES, (RevokeSigningLink(),)),
         **dict.fromkeys(ENDINGS, (Follow("Ne permet plus de signer une fois l’adhésion terminée"),)),
+        **on_new_address(ResendSigningLink()),
     }
     unaffected_by = ALL_EVENTS - outcomes.keys()
 

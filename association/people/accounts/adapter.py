@@ -36,7 +36,7 @@ from association.people.accounts.middleware import (
     SESSION_STARTED_KEY,
 )
 from association.people.accounts.sign_in_methods import describe_other_sign_in_methods
-from association.people.models import User
+from association.people.models import PersonEmail, User
 from association.people.services import account_linking, staff
 from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.cleaners import canonical_email, strip_plus_tag
@@ -191,7 +191,8 @@ class AccountAdapter(DefaultAccountAdapter):
             accounts = User.objects.filter(
                 Q(email=email) | Q(emailaddress__email=email, emailaddress__verified=True)
             )
-            context = context | {"has_account": accounts.exists()}
+            on_record = PersonEmail.objects.reliable().filter(address=email, person__user__is_active=True)
+            context = context | {"has_account": accounts.exists(), "is_on_record": on_record.exists()}
         if template_prefix in RESET_TEMPLATES:
             security_log.record(Kind.PASSWORD_RESET_REQUESTED, user=context.get("user"))
         # A mistyped address belongs to a stranger, who must not receive a `next` URL that contains a personal

@@ -20,9 +20,10 @@ from django.http import HttpRequest, HttpResponseBase
 from django.utils import timezone
 
 from association.people.accounts import known_browsers, password_attempts
+from association.people.addresses.doors import drop_address
 from association.people.models import PersonEmail, User
 from association.people.rules.browser_names import describe_device
-from association.people.services import account_names, emails, staff
+from association.people.services import account_names, staff
 from cms.core.errors import BusinessRuleError
 from cms.security import security_log
 from cms.security.ip_networks import get_ip_network
@@ -109,7 +110,7 @@ def on_email_removed(user: User, email_address: EmailAddress, **kwargs: Any) -> 
     person_email = PersonEmail.objects.filter(person__user=user, address=email_address.email).first()
     if person_email and email_address.verified:
         with suppress(BusinessRuleError):  # Raised if it is the person's only address.
-            emails.remove_email(email=person_email, user=user)
+            drop_address(email=person_email, user=user)
 
 
 def on_provider_added(sociallogin: SocialLogin, **kwargs: Any) -> None:

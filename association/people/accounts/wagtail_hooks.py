@@ -33,6 +33,7 @@ urlpatterns = [
     path("inviter/", actions.InviteView.as_view(), name="staff_invite"),
     path("<int:pk>/", pages.StaffAccountView.as_view(), name="staff_account"),
     path("<int:pk>/role/", actions.GrantRoleView.as_view(), name="staff_grant"),
+    path("<int:pk>/adresse/", actions.ReplaceAddressView.as_view(), name="staff_replace_address"),
     path("<int:pk>/fermer/", actions.CloseAccountView.as_view(), name="staff_close"),
     path("<int:pk>/second-facteur/", actions.ResetAccessView.as_view(), name="staff_remove_factors"),
     path("<int:pk>/rouvrir/", actions.ReopenAccountView.as_view(), name="staff_reopen"),

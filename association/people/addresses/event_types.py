@@ -12,6 +12,7 @@ from association.life_events.models import LifeEvent
 from association.life_events.registry import EventType, register
 from association.people.addresses import services, sign_in
 from association.people.models import Person, PersonEmail, User
+from association.people.resending import ResendDeclarationRequest
 from association.people.services import staff
 from association.people.services.emails import send_account_notice
 from cms.core import audit
@@ -36,7 +37,7 @@ class ReplaceAddress(Outcome[Person]):
         return f"{address} remplace {former}" if former else f"Le réseau écrit désormais à {address}"
 
     def get_details(self, row: Person, change: Change) -> list[str]:
-        former, _ = get_addresses(change)
+        former, address = get_addresses(change)
         details = []
         if former:
             details.append("Les liens envoyés à l’ancienne adresse ne fonctionnent plus.")
@@ -44,12 +45,17 @@ class ReplaceAddress(Outcome[Person]):
             details.append(
                 "La nouvelle adresse ouvre son compte à la place de l’ancienne. Ses sessions sont fermées."
             )
+        elif services.will_sign_in(row, former, address):
+            details.append("La nouvelle adresse ouvre aussi son compte.")
+        if row.user and not sign_in.opens_account(row.user, former):
+            details.append(f"L’adresse {row.user.email} continue d’ouvrir son compte.")
         return details
 
     def get_told(self, row: Person, change: Change) -> list[Any]:
         former, address = get_addresses(change)
         is_lost = row.emails.filter(address=former).exists() or sign_in.opens_account(row.user, former)
-        return [former if is_lost else None, address if row.user_id else None]
+        is_told = services.must_tell_new_address(row, former, address)
+        return [former if is_lost else None, address if is_told else None]
 
     def get_watched_rows(self, row: Person, change: Change) -> list[QuerySet]:
         # Only one row may be preferred or primary, so the one that was is restored last.
@@ -62,7 +68,8 @@ class ReplaceAddress(Outcome[Person]):
     def apply(self, row: Person, change: Change, user: Any) -> dict[str, Any]:
         former, address = get_addresses(change)
         result = {"account": row.user_id, "moved_sign_in": sign_in.opens_account(row.user, former)}
-        result["was_known"] = row.emails.filter(address=address).exists()
+        result["was_known"] = address in row.get_trusted_emails()
+        result["gave_sign_in"] = services.will_sign_in(row, former, address)
         services.replace_address(person=row, former=former, address=address, user=user)
         return result
 
@@ -88,7 +95,7 @@ class ReplaceAddress(Outcome[Person]):
             services.revoke_calendar_links(person=person, user=user)
         undoing.restore_rows()
         person = Person.objects.get(pk=person.pk)
-        if is_withdrawn and person.user:
+        if person.user and undoing.result["gave_sign_in"]:
             staff.end_sessions(user=person.user)
         audit.record(person, "people.replace_email", user=user, changes={"emails": [address, former or None]})
         if restored := person.preferred_email:
@@ -100,7 +107,7 @@ class EmailChange(EventType):
     kind = EventKind.EMAIL
     permission = "people.change_person"
     form_class = "association.people.addresses.forms.AddressForm"
-    actions = (ReplaceAddress(),)
+    actions = (ReplaceAddress(), ResendDeclarationRequest())
 
     def check(self, record: Person) -> None:
         record.check_not_departed()

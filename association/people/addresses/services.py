@@ -22,6 +22,8 @@ from cms.links.tokens import MAX_REQUEST_DURATION, revoke_unbound_links
 from cms.mail.models import Message, State
 from cms.mail.services import cancel, queue_email
 
+SAME_ADDRESS_MESSAGE = "La nouvelle adresse est la même que l’ancienne."
+
 
 def check_can_replace(*, person: Person, former: str, address: str, user: User | None) -> None:
     """Raise BusinessRuleError if this user cannot give the person `address` instead of `former`."""
@@ -30,11 +32,11 @@ def check_can_replace(*, person: Person, former: str, address: str, user: User |
     except ValidationError:
         raise BusinessRuleError("Cette adresse e-mail n’est pas valide.") from None
     if address == former:
-        raise BusinessRuleError("La nouvelle adresse est la même que l’ancienne.")
+        raise BusinessRuleError(SAME_ADDRESS_MESSAGE)
     account = person.user
     if account is None:
         return
-    if user == account and address not in person.get_trusted_emails():
+    if user == account and not _is_proved(person, former, address):
         raise BusinessRuleError("Ajoutez d’abord cette adresse dans « Mon profil », et confirmez-la.")
     if not sign_in.opens_account(account, former):
         return
@@ -46,6 +48,14 @@ def check_can_replace(*, person: Person, former: str, address: str, user: User |
             f"L’adresse {address} figure sur une autre fiche : elle ne peut pas ouvrir ce compte. Indiquez "
             "une adresse personnelle, ou fusionnez les deux fiches s’il s’agit de la même personne."
         )
+
+
+def _is_proved(person: Person, former: str, address: str) -> bool:
+    """Return whether people may choose this address themselves. Only a verified one may come to sign in."""
+    emails = person.emails.trusted().filter(address=address)
+    if will_sign_in(person, former, address):
+        emails = emails.exclude(verified_at=None)
+    return emails.exists()
 
 
 def check_manages_colleague(account: User, user: User | None) -> None:
@@ -89,15 +99,41 @@ def replace_address(*, person: Person, former: str, address: str, user: User | N
     is_preferred = lost is None or former == person.preferred_email
     if is_lost:
         cut_off_mailbox(person, former, user)
-    is_new = address not in person.get_trusted_emails()
+    is_told = must_tell_new_address(person, former, address)
+    signs_in = will_sign_in(person, former, address)
     email = _write_to_record(person, address, lost, is_preferred=is_preferred, user=user)
-    signs_in = _write_to_account(person, email, former, is_new=is_new)
+    if person.user and signs_in:
+        _write_to_account(person.user, email, former)
     changes = {"emails": [former if is_lost else None, address]}
     audit.record(person, "people.replace_email", user=user, changes=changes)
     if is_lost:
         notify_lost_mailbox(person, former)
-    if person.user:
+    if is_told:
         send_account_notice(person, address, "association/people/emails/new_address.html", signs_in=signs_in)
+
+
+def must_tell_new_address(person: Person, former: str, address: str) -> bool:
+    """Return whether the new address must learn that an account acts for the person, or that it opens it."""
+    if person.user is None:
+        return False
+    return address not in person.get_trusted_emails() or will_sign_in(person, former, address)
+
+
+def will_sign_in(person: Person, former: str, address: str) -> bool:
+    """Return whether a replacement lets the new address open the person's account.
+
+    It does unless it replaces an address that opened nothing, such as a secretary's, or is not theirs alone.
+    """
+    account = person.user
+    if account is None:
+        return False
+    if sign_in.opens_account(account, former):
+        return True
+    replaces_unverified = person.emails.filter(address=former, verified_at=None).exists()
+    is_known = bool(former) and address in person.get_trusted_emails()
+    if replaces_unverified or is_known or sign_in.has_staff_access(account):
+        return False
+    return not (sign_in.is_shared(address, person) or sign_in.opens_another_account(address, account))
 
 
 def _write_to_record(
@@ -119,22 +155,12 @@ def _write_to_record(
     return email
 
 
-def _write_to_account(person: Person, email: PersonEmail, former: str, *, is_new: bool) -> bool:
-    """Make the account follow the record, and return whether the new address signs in."""
-    account = person.user
-    if account is None:
-        return False
-    address = email.address
-    was_signing_in = sign_in.opens_account(account, former)
-    is_own = not (sign_in.is_shared(address, person) or sign_in.opens_another_account(address, account))
-    may_sign_in = is_own and not (email.is_unverified_third_party or sign_in.has_staff_access(account))
-    if was_signing_in or (is_new and may_sign_in):
-        sign_in.add_sign_in_address(account, address)
-        email.verified_at = email.verified_at or timezone.now()
-        email.save(update_fields=["verified_at"])
-    if was_signing_in:
-        sign_in.remove_sign_in_address(account, former, replacement=address)
-    return sign_in.opens_account(account, address)
+def _write_to_account(account: User, email: PersonEmail, former: str) -> None:
+    sign_in.give_sign_in_address(account, email.address)
+    email.verified_at = email.verified_at or timezone.now()
+    email.save(update_fields=["verified_at"])
+    if sign_in.opens_account(account, former):
+        sign_in.remove_sign_in_address(account, former, replacement=email.address)
 
 
 def cut_off_mailbox(person: Person, address: str, user: User | None) -> None:

@@ -10,6 +10,7 @@ from __future__ import annotations
 from allauth.account.models import EmailAddress
 from django.db import transaction
 from django.db.models import Q
+from django.utils import timezone
 
 from association.people.models import Person, PersonEmail, User
 from association.people.services import staff
@@ -58,6 +59,14 @@ def add_sign_in_address(account: User, address: str) -> None:
     security_log.record(SecurityEvent.Kind.EMAIL_CHANGED, user=account)
 
 
+def give_sign_in_address(account: User, address: str) -> None:
+    """Let an address sign in on the word of staff, who may be mistaken or dishonest."""
+    if not opens_account(account, address):
+        account.address_given_at = timezone.now()
+        account.save(update_fields=["address_given_at"])
+    add_sign_in_address(account, address)
+
+
 def remove_sign_in_address(account: User, address: str, *, replacement: str) -> None:
     """Take an address from an account, and end its sessions. Codes and reset links end with the address.
 
@@ -72,3 +81,12 @@ def remove_sign_in_address(account: User, address: str, *, replacement: str) -> 
         account.emailaddress_set.filter(email=replacement).update(primary=True)
     security_log.record(SecurityEvent.Kind.EMAIL_CHANGED, user=account)
     staff.end_sessions(user=account)
+
+
+def forget_addresses_of(other: Person, *, account: User) -> None:
+    """Take from an account the addresses that an undone merge has given back to another record."""
+    own = PersonEmail.objects.filter(person__user=account).values("address")
+    theirs = other.emails.exclude(address__in=own).values("address")
+    copies = account.emailaddress_set.filter(email__in=theirs).exclude(email=account.email)
+    for address in list(copies.values_list("email", flat=True)):
+        remove_sign_in_address(account, address, replacement=account.email)

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from django import forms
 
+from association.people.addresses.doors import drop_address
 from association.people.backoffice.actions import PersonActionView
 from association.people.models import PersonEmail
 from association.people.personal_calendar.services import revoke_calendar_links
-from association.people.services import account_detaching, affiliations, emails
+from association.people.services import account_detaching, affiliations
 from cms.backoffice.fields import DatePickerField
 from cms.core.dated import today
 
@@ -44,8 +45,10 @@ class RemoveEmailView(PersonActionView):
     form_class = RemoveAddressForm
     success_message = "l’adresse est retirée."
     consequences = [
-        "Le réseau n’écrira plus à cette adresse. Un dernier e-mail y est envoyé pour le signaler.",
-        ("Une adresse de connexion ne peut pas être retirée ici : la personne doit la remplacer elle-même."),
+        "Le réseau n’écrira plus à cette adresse, et ses liens ne fonctionneront plus. Un dernier e-mail le "
+        "signale.",
+        "Ce dont la personne a encore besoin lui est renvoyé, s’il lui reste une adresse.",
+        "Pour remplacer une adresse, même de connexion, choisissez plutôt « Signaler un changement ».",
     ]
 
     @classmethod
@@ -56,7 +59,7 @@ class RemoveEmailView(PersonActionView):
         return super().get_form_kwargs() | {"choices": self.object.emails.all()}
 
     def perform(self, data):
-        remove = account_detaching.remove_compromised_email if data["is_compromised"] else emails.remove_email
+        remove = account_detaching.remove_compromised_email if data["is_compromised"] else drop_address
         return remove(email=data["email"], user=self.request.user)
 
 

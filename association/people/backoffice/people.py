@@ -1,8 +1,9 @@
 """The « Personnes » viewset: the list, forms and detail page of people."""
 
+from django.db import transaction
 from django.db.models import BooleanField, ExpressionWrapper, OuterRef, Q, Subquery
 from django.shortcuts import redirect
-from django.urls import reverse
+from django.urls import path, reverse
 from django.utils.html import format_html
 from wagtail.admin import messages
 from wagtail.admin.panels import (
@@ -18,6 +19,9 @@ from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsP
 from association.custom_fields.lists import CustomColumnsMixin, TagView
 from association.involvements.events import EventKind
 from association.involvements.revert_view import RevertViewSet
+from association.people.addresses.backoffice import ResendView
+from association.people.addresses.doors import follow_edited_addresses
+from association.people.addresses.sign_in import opens_account
 from association.people.backoffice import actions, contact_actions
 from association.people.backoffice.declarations import EnterSignedDeclarationView
 from association.people.backoffice.detaching import DetachAccountView
@@ -108,13 +112,15 @@ class PersonForm(CustomFieldsModelForm):
             self.add_error(None, str(error))
         return super().clean()
 
+    @transaction.atomic
     def save(self, commit=True):
-        """Save the person. An edit notifies the addresses that it adds, removes or stops writing to."""
+        """Save the person. An address that an edit overwrites or deletes goes through a change of address."""
         if self.instance.pk is None:
             return super().save(commit)
         previous_email = Person.objects.get(pk=self.instance.pk).preferred_email
-        addresses = PersonEmail.objects.filter(person=self.instance).values_list("address", flat=True)
-        reliable_addresses = set(addresses.reliable())
+        rows = PersonEmail.objects.filter(person=self.instance)
+        before = list(rows.all())
+        reliable_addresses = set(rows.reliable().values_list("address", flat=True))
         # Rows are saved one by one, so clear the old preferred flag first to satisfy the unique constraint.
         forms = self.formsets["emails"].initial_forms
         non_preferred_ids = [form.instance.pk for form in forms if not form.cleaned_data["preferred"]]
@@ -125,9 +131,11 @@ class PersonForm(CustomFieldsModelForm):
                 form.instance.source = ""
                 form.instance.verified_at = None
         saved = super().save(commit)
-        for address in {previous_email} | reliable_addresses - set(addresses):
-            notify_former_address(saved, address)
-        notify_new_addresses(addresses.exclude(address__in=reliable_addresses).values("pk"))
+        added_ids = list(rows.exclude(address__in=reliable_addresses).values_list("pk", flat=True))
+        if rows.filter(address=previous_email).exists():
+            notify_former_address(saved, previous_email)
+        follow_edited_addresses(person=saved, before=before, user=self.for_user)
+        notify_new_addresses(added_ids)
         return saved
 
 
@@ -153,6 +161,23 @@ class PersonEditView(RecordEditView):
             messages.error(request, "Cette fiche est effacée : elle ne peut plus être modifiée.")
             return redirect("person:inspect", self.kwargs["pk"])
         return super().post(request, *args, **kwargs)
+
+    def save_instance(self):
+        """Save the person, with a warning if a new preferred address leaves the former one signing in."""
+        former = Person.objects.get(pk=self.object.pk).preferred_email or ""
+        saved = super().save_instance()
+        person = Person.objects.get(pk=saved.pk)
+        address = person.preferred_email
+        if address and address != former and opens_account(person.user, former):
+            query = {"evenement": "email", "former": former, "address": address}
+            url = reverse("life_event_person", args=[person.pk], query=query)
+            messages.warning(
+                self.request,
+                f"L’adresse {former} ouvre toujours son compte. Si cette boîte n’est plus la sienne, "
+                "remplacez-la.",
+                buttons=[messages.button(url, "Remplacer cette adresse")],
+            )
+        return saved
 
 
 class PersonIndexView(RecordIndexView):
@@ -218,6 +243,10 @@ class PersonViewSet(CustomColumnsMixin, RevertViewSet):
                 has_account=ExpressionWrapper(Q(user__isnull=False), output_field=BooleanField()),
             )
         )
+
+    def get_urlpatterns(self):
+        resend = path("renvoyer/<int:pk>/", self.construct_view(ResendView), name="resend")
+        return [*super().get_urlpatterns(), resend]
 
     def can_edit(self, person: Person) -> bool:
         return not person.is_erased

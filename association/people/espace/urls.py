@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from django.urls import path
 
+from association.people.addresses.doors import drop_address
 from association.people.espace import consents, declarations, profile, public_profile
 from association.people.espace.home import MemberAreaHomeView
 from association.people.espace.security import AccountSecurityView
@@ -20,7 +21,7 @@ prefer_email_view = profile.EmailActionView.as_view(
     service=emails.set_preferred_email, success_message="Votre adresse préférée est enregistrée."
 )
 remove_email_view = profile.EmailActionView.as_view(
-    service=emails.remove_email, success_message="L’adresse est retirée."
+    service=drop_address, success_message="L’adresse est retirée."
 )
 
 

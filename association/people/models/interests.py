@@ -25,7 +25,7 @@ class DeclarationQuerySet(models.QuerySet["InterestDeclaration"]):
 
         These were made by their account in Mon espace, or while the person was known at one of their
         addresses. Being linked to the Person is not enough: staff make that link, and may be mistaken or
-        dishonest.
+        dishonest. For the same reason, an account reads none from before staff gave it an address.
 
         Args:
             addresses: The e-mail addresses that the reader is known to control.
@@ -36,6 +36,8 @@ class DeclarationQuerySet(models.QuerySet["InterestDeclaration"]):
         )
         if account:
             is_own |= Q(recorded_by=account, source=self.model.Source.SPACE)
+            given_at = "person__user__address_given_at"
+            is_own &= Q(**{given_at: None}) | Q(recorded_at__gte=models.F(given_at))
         return self.filter(is_own)
 
 

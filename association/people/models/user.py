@@ -59,6 +59,8 @@ class User(AbstractUser):
     inactivity_warned_at = models.DateTimeField("averti de son inactivité le", null=True, editable=False)
     #: When staff last chose to keep the account, although nobody signs in to it.
     last_used_at = models.DateTimeField("conservation comptée depuis le", null=True, editable=False)
+    #: When staff last gave it a sign-in address. It cannot read the declarations of interests made before.
+    address_given_at = models.DateTimeField("adresse remplacée par l’équipe le", null=True, editable=False)
 
     # The reverse relations from allauth's models, which mypy cannot infer.
     emailaddress_set: models.Manager[EmailAddress]

@@ -42,7 +42,10 @@ class CalendarFeedLink(CalendarPageLink):
     max_age = None
 
     def get_required_email(self) -> str:
-        """Name no address, so that the URL stays the same when the person prefers another."""
+        """Name only a doubtful address, so that the URL stays the same when the person prefers another."""
+        email = self.target.preferred_contact
+        if email and (email.is_unverified_third_party or self.target.has_unverified_identity):
+            return email.address
         return ""
 
     def has_lost_mailbox(self, person: object) -> bool:

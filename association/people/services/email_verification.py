@@ -9,6 +9,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from association.people.addresses.sign_in import copy_to_account
 from association.people.models import Person, PersonEmail, User
 from association.people.services.emails import add_email, notify_former_address
 from cms.core import audit
@@ -109,6 +110,7 @@ def verify_person_email(*, person: Person, token: str, user: User) -> PersonEmai
             user=user,
             data={"email": email.pk, "print": _hash_verified_address(user, email.address)},
         )
+        copy_to_account(address=email.address)
     return email
 
 

@@ -126,8 +126,8 @@ def check_not_sign_in_address(person: Person, address: str, user: User | None) -
             "retirée de votre fiche."
         )
     raise BusinessRuleError(
-        f"{address} est l’adresse de connexion de cette personne, qui doit la remplacer elle-même dans Mon "
-        "espace, « Sécurité ». Si quelqu’un d’autre a accès à cette boîte, détachez ou fermez le compte."
+        f"{address} est l’adresse de connexion de cette personne : remplacez-la avec « Signaler un "
+        "changement », sur sa fiche."
     )
 
 

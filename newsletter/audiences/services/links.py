@@ -76,11 +76,11 @@ class RecipientToken:
 def load_recipient_token(token: str, *, to_unsubscribe: bool = False) -> RecipientToken | None:
     """Return the recipient and the newsletter of a footer token, or None if it is no longer valid.
 
-    A token is invalid if its signature is wrong, or if its recipient was erased. For a contact, or a person
-    whose record was merged or recovered, the address that it was sent to must also still be theirs.
+    A token is invalid if its signature is wrong, or if its recipient was erased. The address that it was
+    sent to must also still be theirs.
 
     Args:
-        to_unsubscribe: The link only unsubscribes. It then survives a merge, whatever became of the address.
+        to_unsubscribe: The link only unsubscribes. It then survives a merge or a change of address.
     """
     try:
         payload = signing.Signer(salt=RECIPIENT_SALT).unsign_object(token)
@@ -94,12 +94,7 @@ def load_recipient_token(token: str, *, to_unsubscribe: bool = False) -> Recipie
         subscriber = merged_records.get_record_or_successor(Contact.objects.all(), recipient_id)
     if subscriber is None:
         return None
-    if isinstance(subscriber, Contact) or subscriber.links_revoked_at:
-        must_check_email = True
-    elif to_unsubscribe:
-        must_check_email = False
-    else:
-        must_check_email = bool(merged_records.get_merged_pks(subscriber))
+    must_check_email = isinstance(subscriber, Contact) or subscriber.links_revoked_at or not to_unsubscribe
     if must_check_email and email_hashes and not _owns_email(subscriber, email_hashes[0]):
         return None
     newsletter = Newsletter.objects.filter(pk=newsletter_id).first()

@@ -128,7 +128,7 @@ def test_departed_people_with_different_emails_cannot_be_merged(eva):
 def test_declaration_is_bound_to_email_its_link_was_sent_to(client, site):
     dummy = factories.create_person(email=HERS)
     link = DeclarationLink(dummy).path
-    dummy.emails.update(address=HIS)
+    set_preferred_email(email=add_email(person=dummy, address=HIS))
     client.post(link, {"nothing": "on"})
     assert [dummy.declarations.readable_by_declarant([email]).count() for email in (HERS, HIS)] == [1, 0]
 
@@ -137,7 +137,7 @@ def test_erasing_fake_record_does_not_cancel_warning(eva):
     remove_email(email=eva.emails.get())
     erase_person(person=factories.create_person(email=HERS))
     (warning,) = get_emails_to(HERS)
-    assert (warning.state, eva.last_name in warning.text) == (State.QUEUED, True)
+    assert (warning.state, "adresse de contact" in warning.text) == (State.QUEUED, True)
 
 
 @pytest.mark.parametrize("undone", [True, False])

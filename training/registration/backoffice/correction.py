@@ -3,6 +3,7 @@
 from typing import Any
 
 from django import forms
+from django.db import transaction
 from django.forms import BoundField, model_to_dict
 
 from association.finance.models import Invoice
@@ -14,11 +15,11 @@ from training.billing.payer_fields import PayerFields, make_fee_formfield
 from training.billing.services.corrections import get_documents_in_force, get_live_lines
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
 from training.registration.backoffice.seat_assignment import DoorActionView
-from training.registration.forms import NameField
+from training.registration.forms import CanonicalEmailField, NameField
 from training.registration.models import Registration
 from training.registration.question_fields import QuestionFields
 from training.registration.rules.lifecycle import State
-from training.registration.services import correcting
+from training.registration.services import addresses, correcting
 from training.registration.services.options import get_order_payer_details
 
 NAME_FIELDS = ("first_name", "last_name", "ordered_name")
@@ -43,6 +44,13 @@ class CorrectionForm(QuestionFields, PayerFields):
         required=False,
         help_text="Pour corriger l’orthographe, ici et sur sa fiche. Si quelqu’un d’autre vient, choisissez "
         "plutôt « Remplacer par un collègue ».",
+    )
+    address = CanonicalEmailField(
+        label="Adresse e-mail",
+        max_length=254,
+        required=False,
+        help_text="Pour une adresse mal saisie ou perdue. L’ancienne perd ses liens et l’accès au compte, et "
+        "la nouvelle reçoit l’inscription.",
     )
     ordered_name = NameField(
         label="Nom sur les documents du payeur",
@@ -79,6 +87,7 @@ class CorrectionForm(QuestionFields, PayerFields):
         else:
             self.initial.update(get_order_payer_details(registration))
         self.initial.update(model_to_dict(registration.participant, NAME_FIELDS))
+        self.initial["address"] = addresses.get_participant_address(registration)
         self.initial["ordered_name"] = registration.ordered_name
         self.fields["price"].help_text = (
             f"Prix actuel : {euros(registration.agreed_price)}. Laissez vide pour qu’il suive le billet "
@@ -95,6 +104,8 @@ class CorrectionForm(QuestionFields, PayerFields):
             names.append("may_overfill")
         if not can_correct_name(user, registration):
             names += ["first_name", "last_name"]
+        if not addresses.can_correct_address(user, registration.participant):
+            names.append("address")
         if not registration.ordered_name:
             names.append("ordered_name")
         if not (is_available(Fee) and user.has_perm("billing.manage_billingdocument")):
@@ -104,7 +115,7 @@ class CorrectionForm(QuestionFields, PayerFields):
         return names
 
     def clean(self) -> dict[str, Any]:
-        for name in NAME_FIELDS:
+        for name in (*NAME_FIELDS, "address"):
             if name not in self.changed_data:  # An imported name may be one that the field would refuse.
                 self.errors.pop(name, None)
         return super().clean()
@@ -115,7 +126,7 @@ class CorrectionForm(QuestionFields, PayerFields):
         names_by_heading = {
             "Billet et choix": ("ticket_type", *self.questions, "may_overfill"),
             "Prix et payeur": PAYMENT_FIELDS,
-            "Nom": NAME_FIELDS,
+            "Nom et adresse": ("first_name", "last_name", "address", "ordered_name"),
         }
         sections = []
         for heading, names in names_by_heading.items():
@@ -169,14 +180,25 @@ class CorrectRegistrationView(DoorActionView):
                 "Le nom se corrige sur la fiche de la personne, par qui gère les adhésions. Enregistrez "
                 "ensuite cet écran pour mettre ses documents à jour."
             )
+        if not (registration.participant.has_departed() or "address" in self.get_form().fields):
+            sentences.append(addresses.PROTECTED_MESSAGE)
         return sentences
 
+    @transaction.atomic
     def perform(self, data: dict[str, Any]) -> Registration:
+        # The address comes first, so that the former mailbox learns nothing of the other corrections.
+        has_new_address = bool(data.get("address")) and "address" in self.form.changed_data
+        if has_new_address:
+            addresses.correct_address(
+                registration=self.object, address=data["address"], user=self.request.user
+            )
         reissue = correcting.correct_registration(
             registration=self.object, user=self.request.user, **self.form.get_correction()
         )
         registration = self.get_base_object_queryset().get(pk=self.object.pk)
         sentences = ["l’inscription est enregistrée."]
+        if has_new_address:
+            sentences.append(f"Ses e-mails vont désormais à {data['address']}.")
         if registration.agreed_price != self.object.agreed_price:
             sentences.append(f"Nouveau prix : {euros(registration.agreed_price)}.")
         sentences.append(reissue.summary or "Aucun document n’a été établi.")

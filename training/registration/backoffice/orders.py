@@ -16,10 +16,12 @@ from cms.core.french import euros
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.event_access import MANAGE_EVENTS
 from training.catalogue.models import CourseSession
+from training.registration.forms import CanonicalEmailField
 from training.registration.models import Registration, SignUpRequest
 from training.registration.order_forms import AddedPersonForm, OrderPayerForm
 from training.registration.rules.lifecycle import State
 from training.registration.services import order_amendments, order_claims
+from training.registration.services.addresses import correct_orderer_address
 
 #: Anybody can place orders, which must not bury the page of the session.
 MAX_CLAIM_NOTICES = 5
@@ -112,6 +114,30 @@ class CorrectOrderPayerView(OrderActionView):
         return self.object
 
 
+class OrdererAddressForm(forms.Form):
+    address = CanonicalEmailField(label="Nouvelle adresse", max_length=254)
+
+
+class CorrectOrdererAddressView(OrderActionView):
+    slug = "adresse-de-la-commande"
+    label = "Remplacer l’adresse de qui a commandé"
+    button_label = "Remplacer"
+    icon = "mail"
+    form_class = OrdererAddressForm
+    success_message = "l’adresse de qui a commandé est remplacée."
+
+    def get_consequences(self) -> list[str]:
+        return [
+            f"Le lien de la commande envoyé à {self.object.order.email} ne fonctionne plus. La nouvelle "
+            "adresse en reçoit un autre, puis les prochains documents.",
+            "L’adresse d’un participant se remplace avec « Modifier l’inscription ».",
+        ]
+
+    def perform(self, data: dict[str, str]) -> Registration:
+        correct_orderer_address(order=self.object.order, address=data["address"], user=self.request.user)
+        return self.object
+
+
 class AnswerClaimForm(forms.Form):
     accept = forms.TypedChoiceField(
         label="Sa place",
@@ -170,7 +196,7 @@ class AnswerClaimView(OrderActionView):
         return seat
 
 
-ORDER_ACTION_VIEWS = (AnswerClaimView, AddToOrderView, CorrectOrderPayerView)
+ORDER_ACTION_VIEWS = (AnswerClaimView, AddToOrderView, CorrectOrderPayerView, CorrectOrdererAddressView)
 
 
 def get_action_url(view: type[TransitionView], registration: Registration) -> str:

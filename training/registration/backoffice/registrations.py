@@ -38,6 +38,7 @@ from training.registration.backoffice.session_views import (
 from training.registration.backoffice.writing import WriteToParticipantsView, WriteToParticipantView
 from training.registration.models import Option, Registration
 from training.registration.rules.lifecycle import State
+from training.registration.services.addresses import get_participant_address
 from training.registration.services.certificates import get_valid_certificate, is_outdated
 from training.registration.tones import get_state_tone
 
@@ -80,6 +81,7 @@ class RegistrationInspectView(RecordInspectView):
                 [
                     "session",
                     "person",
+                    ("Adresse e-mail", get_participant_address),
                     "ticket_type",
                     "profession",
                     *workplace_fields,

@@ -24,11 +24,18 @@ from training.billing.proof_download import get_proof_response
 from training.billing.services.fees import get_order_documents, is_in_force, is_paid_outside_order
 from training.registration.forms import get_form_data
 from training.registration.models import Registration, SignUpRequest
-from training.registration.order_forms import AddedPersonForm, OrderedPersonForm, OrderForm, OrderPayerForm
+from training.registration.order_forms import (
+    AddedPersonForm,
+    OrderedPersonForm,
+    OrderForm,
+    OrderPayerForm,
+    TypedAddressForm,
+)
 from training.registration.public.sign_up import SignUpPage
 from training.registration.question_fields import QuestionFields, get_questions
 from training.registration.rules.lifecycle import State
 from training.registration.services import (
+    addresses,
     cancelling,
     certificates,
     order_amendments,
@@ -186,6 +193,16 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         )
         return form if form.fields else None
 
+    @cached_property
+    def address_form(self) -> TypedAddressForm | None:
+        """The address of the chosen person, while the author of the order may correct it."""
+        line = self.chosen
+        address = addresses.get_typed_address(line) if line and not line.is_cancelled_late else ""
+        if not address:
+            return None
+        data = self.request.POST if "address" in self.request.POST else None
+        return TypedAddressForm(data, initial={"address": address})
+
     def get_people_context(self, form: forms.Form | None) -> dict:
         chosen = self.chosen
         is_own = chosen is not None and not is_paid_outside_order(chosen)
@@ -199,8 +216,10 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         documents = get_order_documents(self.order)
         invoices = [document for document in documents if isinstance(document, Invoice)]
         invoiced = sum(invoice.total - invoice.credited for invoice in invoices if is_in_force(invoice))
+        typed_addresses = addresses.get_typed_addresses(self.order)
         return {
             "registrations": self.registrations,
+            "lines": [(row, typed_addresses.get(row.person_id)) for row in self.registrations],
             "partly_present_ids": certificates.get_partly_present_ids(self.order),
             "refillable": self.refillable,
             "open_states": State.upcoming() if self.can_amend else (),
@@ -214,6 +233,7 @@ class OrderView(PersonalLinkMixin, SignUpPage):
             "is_correcting_payer": isinstance(form, OrderPayerForm),
             "chosen": chosen,
             "choices_form": self.choices_form,
+            "address_form": self.address_form,
             "can_replace": can_replace or is_refill,
             "is_late": is_late,
             "can_cancel": can_cancel and not is_refill,
@@ -257,6 +277,10 @@ class OrderView(PersonalLinkMixin, SignUpPage):
         if "cancel" in self.request.POST:
             order_amendments.cancel_line(line=line, user=self.account)
             return "L’inscription est annulée."
+        if self.address_form and self.address_form.is_valid():
+            address = self.address_form.cleaned_data["address"]
+            addresses.correct_typed_address(line=line, address=address)
+            return f"{line.name_for_payer} va recevoir son inscription à {address}."
         if self.choices_form and self.choices_form.is_valid():
             order_amendments.change_line(
                 line=line,

@@ -70,21 +70,24 @@ def send_attendance_sheet_links(*, session: CourseSession) -> int:
     """E-mail each trainer their link to the attendance sheet and return the number of recipients."""
     sent_count = 0
     for person in get_session_trainers(session):
-        email = person.preferred_email
-        if email is None:
+        if person.preferred_email is None:
             continue
-        queue_email(
-            kind=EMAIL_KIND,
-            to=email,
-            template="training/registration/emails/attendance_sheet.html",
-            context={
-                "person": person,
-                "title": session.course.public_title(),
-                "timetable": session.timetable,
-                "address": AttendanceSheetLink(session, person).url,
-            },
-            recipient=person,
-            key=f"{EMAIL_KIND}:{session.pk}:{person.pk}:{timezone.now():%Y%m%d%H%M}",
-        )
+        send_attendance_sheet_link(session, person)
         sent_count += 1
     return sent_count
+
+
+def send_attendance_sheet_link(session: CourseSession, person: Person) -> None:
+    queue_email(
+        kind=EMAIL_KIND,
+        to=person.preferred_email,
+        template="training/registration/emails/attendance_sheet.html",
+        context={
+            "person": person,
+            "title": session.course.public_title(),
+            "timetable": session.timetable,
+            "address": AttendanceSheetLink(session, person).url,
+        },
+        recipient=person,
+        key=f"{EMAIL_KIND}:{session.pk}:{person.pk}:{timezone.now():%Y%m%d%H%M}",
+    )

@@ -13,7 +13,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.tasks import task
 from django.utils import timezone
 
@@ -161,14 +161,10 @@ def send_registration_email(
     """
     person = registration.person
     session = registration.session
-    email = person.preferred_contact if person else None
+    email = get_registration_contact(registration)
     if email is None:
         return None
-    # A guest is answered at the address that they confirmed: the preferred one may be a secretary's.
-    confirmed = SignUpRequest.objects.filter(
-        Q(registration=registration) | Q(pk=registration.order_id)
-    ).values("email")
-    email = PersonEmail.objects.trusted().filter(person=person, address__in=confirmed).first() or email
+    confirmed = _get_confirmed_addresses(registration)
     is_unverified = email.is_unverified_third_party and not confirmed.filter(email=email.address).exists()
     if template in CONVOCATION_TEMPLATES:
         Registration.objects.filter(pk=registration.pk, convened_at=None).update(convened_at=timezone.now())
@@ -212,6 +208,21 @@ def _get_heard_context(registration: Registration, heard: dict) -> dict[str, obj
     if registration.state in State.withdrawn():
         return {"timetable": Timetable([days], heard.get("where", ""))}
     return {"former_days": days}
+
+
+def get_registration_contact(registration: Registration) -> PersonEmail | None:
+    """Return the address that a guest confirmed, else the preferred one, which may be a secretary's."""
+    person = registration.person
+    preferred = person.preferred_contact if person else None
+    if preferred is None:
+        return None
+    confirmed = _get_confirmed_addresses(registration)
+    return PersonEmail.objects.trusted().filter(person=person, address__in=confirmed).first() or preferred
+
+
+def _get_confirmed_addresses(registration: Registration) -> QuerySet:
+    is_own = Q(registration=registration) | Q(pk=registration.order_id)
+    return SignUpRequest.objects.filter(is_own).values("email")
 
 
 def get_registration_email_context(registration: Registration, sent_to: str = "") -> dict[str, object]:

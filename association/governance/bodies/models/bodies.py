@@ -99,6 +99,9 @@ class Body(DatePollOwner, GeneratedSlugModel):
     def get_backoffice_url(self) -> str:
         return reverse("body:inspect", args=[self.pk])
 
+    def get_polled_terms(self) -> models.QuerySet:
+        return Mandate.objects.filter(seat__body=self)
+
 
 class Seat(Dated):
     """A seat in a body, from start_on to end_on. It belongs to a college, or to none if it is ex officio."""

@@ -239,9 +239,9 @@ def _send_links(
         if recipient is None:
             continue
         person = recipient.record if isinstance(recipient.record, Person) else None
-        _send_link(confirmation, campaign, recipient)
+        send_link(confirmation, campaign, recipient)
         for contact in get_contacts(confirmation.organisation, [Role.CORRESPONDENT]):
-            _send_link(
+            send_link(
                 confirmation, campaign, Recipient(contact.email, contact.name, confirmation.organisation)
             )
         if confirmation.asked_on is None:
@@ -255,7 +255,7 @@ def _send_links(
     return sent
 
 
-def _send_link(confirmation: Confirmation, campaign: ConfirmationCampaign, recipient: Recipient) -> None:
+def send_link(confirmation: Confirmation, campaign: ConfirmationCampaign, recipient: Recipient) -> None:
     queue_email(
         kind="membership.confirmation",
         to=recipient.address,

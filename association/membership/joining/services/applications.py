@@ -107,6 +107,9 @@ class ApplicationLink(PersonalLink):
         applications = Application.objects.select_related("membership", "type", "college")
         return applications.exclude(contact_email=ERASED_CONTACT_EMAIL)
 
+    def get_required_email(self) -> str:
+        return self.target.contact_email
+
 
 @transaction.atomic
 def confirm(*, application: Application) -> Application:

@@ -178,15 +178,19 @@ def _send_links(campaign: SignatureCampaign, members: Iterable[CampaignMember]) 
                 sent_at=timezone.now(),
                 expires_on=campaign.deadline + LINK_GRACE_PERIOD,
             )
-        signing.send_link_email(
-            link,
-            member.recipient,
-            RESIGNATURE_EMAIL_KIND,
-            "association/membership/joining/emails/resignature.html",
-            campaign=campaign,
-        )
+        email_campaign_link(link, member.recipient)
         sent += 1
     return sent
+
+
+def email_campaign_link(link: SigningLink, recipient: signing.SigningRecipient) -> None:
+    signing.send_link_email(
+        link,
+        recipient,
+        RESIGNATURE_EMAIL_KIND,
+        "association/membership/joining/emails/resignature.html",
+        campaign=link.campaign,
+    )
 
 
 def _lock_campaign(campaign: SignatureCampaign) -> SignatureCampaign:

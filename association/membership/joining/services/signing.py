@@ -188,14 +188,18 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
         expires_on=timezone.localdate() + SIGNING_LINK_LIFETIME,
     )
     audit.record(membership, "membership.send_signing_link", user=user, data={"link": link.pk})
+    email_admission_link(link, recipient)
+    return link
+
+
+def email_admission_link(link: SigningLink, recipient: SigningRecipient) -> None:
     send_link_email(
         link,
         recipient,
         "membership.signing_link",
         "association/membership/joining/emails/signing_link.html",
-        texts=get_unsigned_texts(membership),
+        texts=get_unsigned_texts(link.membership),
     )
-    return link
 
 
 def check_can_send_link(membership: Membership) -> SigningRecipient:

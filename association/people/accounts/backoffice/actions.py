@@ -12,6 +12,7 @@ from django.utils.html import format_html
 
 from association.people.accounts.backoffice.pages import get_staff_accounts
 from association.people.accounts.middleware import ReauthenticationRequiredMixin
+from association.people.addresses.doors import change_colleague_address
 from association.people.models import Invitation, Person, RoleAssignment, User
 from association.people.rules import staff_ranks
 from association.people.services import account_recovery, email_verification, invitations, staff
@@ -222,6 +223,35 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
             confirmed_addresses=data["confirmed_addresses"],
             is_compromised=data["is_compromised"],
             by=self.request.user,
+        )
+
+
+class ReplaceAddressForm(forms.Form):
+    former = forms.ChoiceField(label="Adresse perdue ou erronée", widget=forms.RadioSelect)
+    address = forms.EmailField(label="Nouvelle adresse", max_length=254)
+    is_identity_checked = IdentityCheckForm.base_fields["is_identity_checked"]
+
+
+class ReplaceAddressView(ReauthenticationRequiredMixin, AccountActionView):
+    label = "Remplacer son adresse"
+    icon = "mail"
+    form_class = ReplaceAddressForm
+    success_message = "L’adresse est remplacée."
+    consequences = [
+        "La nouvelle adresse ouvre ce compte à la place de l’ancienne, qui en est prévenue par e-mail.",
+        "Ses sessions sont fermées. Son mot de passe et son second facteur ne changent pas.",
+    ]
+
+    def get_form(self, form_class: type[BaseForm] | None = None) -> Any:
+        form = super().get_form(form_class)
+        addresses = sorted(email_verification.get_sign_in_addresses(self.subject))
+        form.fields["former"].choices = [(address, address) for address in addresses]
+        form.fields["former"].initial = self.subject.email
+        return form
+
+    def perform(self, data: dict[str, Any]) -> None:
+        change_colleague_address(
+            account=self.subject, former=data["former"], address=data["address"], by=self.request.user
         )
 
 

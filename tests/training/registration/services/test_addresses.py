@@ -1,0 +1,111 @@
+"""Correcting the address of a participant, or of whoever placed an order."""
+
+import pytest
+
+from association.people.addresses.doors import change_address
+from association.people.models import Person
+from cms.backoffice.roles import Role
+from cms.core import audit
+from tests import factories
+from tests.association.governance.row_factories import create_mandate
+from tests.association.people.services.helpers import ADDRESS_CHANGED, create_staff
+from tests.effects import record_effects
+from tests.training.registration.helpers import build_details, create_confirmed_order
+from tests.training.rows import create_seat, refused, reload, update
+from training.registration.services import addresses
+from training.registration.services.guests import OrderLink
+from training.registration.services.links import RegistrationLink
+
+TYPO = "l.marin@hopitl.invalid"
+RIGHT = "l.marin@hopital.invalid"
+CORRECTED = [(ADDRESS_CHANGED, TYPO), ("registration.confirmed", RIGHT)]
+
+
+def order_seat(event):
+    with record_effects():
+        return create_confirmed_order(event, build_details("Marin") | {"email": TYPO}).registrations.get()
+
+
+@pytest.fixture
+def line(event):
+    return reload(order_seat(event))
+
+
+@pytest.fixture
+def manager(db):
+    return create_staff(Role.TRAINING_MANAGER)
+
+
+def test_author_of_an_order_corrects_an_address_without_a_second_person(line):
+    token = RegistrationLink(line).token
+    count = Person.objects.count()
+    with record_effects() as effects:
+        addresses.correct_typed_address(line=line, address=RIGHT)
+    assert effects.emails == CORRECTED
+    assert Person.objects.count() == count
+    assert reload(line).person.preferred_contact.is_unverified_third_party
+    assert addresses.get_typed_addresses(line.order) == {line.person_id: RIGHT}
+    assert RegistrationLink.load(token) is None
+
+
+def test_author_of_an_order_corrects_an_address_only_a_few_times(line):
+    for number in range(addresses.MAX_CORRECTIONS_BY_ORDERER):
+        addresses.correct_typed_address(line=line, address=f"{number}{RIGHT}")
+    with refused("ne se corrige plus"):
+        addresses.correct_typed_address(line=line, address=RIGHT)
+
+
+@pytest.mark.parametrize("reason", ["account", "used_link", "seat", "staff"])
+def test_author_of_an_order_cannot_redirect_somebody_who_is_known_otherwise(line, manager, reason):
+    person = line.person
+    if reason == "account":
+        update(person, user=factories.UserFactory())
+    elif reason == "used_link":
+        with audit.PersonalLinkLogContext(user=None, sent_to=person):
+            audit.record(line, "registration.correct_name")
+    elif reason == "seat":
+        create_mandate(person)
+    else:
+        addresses.correct_address(registration=line, address="lise@prive.invalid", user=manager)
+        assert addresses.get_typed_addresses(line.order) == {}
+    with refused("ne se corrige plus"):
+        addresses.correct_typed_address(line=reload(line), address=RIGHT)
+
+
+def test_training_manager_corrects_the_address_of_a_participant(line, manager):
+    with record_effects() as effects:
+        addresses.correct_address(registration=line, address=RIGHT, user=manager)
+    assert effects.emails == CORRECTED
+
+
+@pytest.mark.parametrize("role", ["officer", "colleague", "contact"])
+def test_training_manager_cannot_redirect_somebody_who_has_another_role(line, manager, role):
+    if role == "officer":
+        create_mandate(line.person)
+    elif role == "colleague":
+        update(line.person, user=create_staff(Role.ACCOUNTANT))
+    else:
+        factories.OrganisationFactory().contacts.create(email=TYPO, role="billing")
+    with refused("autres rôles"):
+        addresses.correct_address(registration=reload(line), address=RIGHT, user=manager)
+
+
+def test_order_goes_to_another_mailbox_with_a_new_link(line, manager):
+    token = OrderLink(line.order).token
+    with record_effects() as effects:
+        addresses.correct_orderer_address(order=line.order, address=RIGHT, user=manager)
+    assert OrderLink.load(token) is None
+    assert (effects.actions, effects.emails) == (
+        ["registration.move_order"],
+        [("registration.order_summary", RIGHT)],
+    )
+
+
+@pytest.mark.parametrize("is_own", [True, False])
+def test_order_follows_a_new_address_only_if_it_is_for_the_person_alone(line, is_own):
+    order = line.order
+    update(order, email=TYPO, ordered_by=str(line.person))
+    if not is_own:
+        create_seat(order.session, "Aubry", order=order)
+    change_address(person=line.person, former=TYPO, address=RIGHT, user=None)
+    assert reload(order).email == (RIGHT if is_own else TYPO)
