@@ -130,6 +130,7 @@ class PassTalk(WithdrawTalk):
 
     def get_details(self, row: CourseSession, change: Change) -> list[str]:
         details = super().get_details(row, change)
+        details.append("Vérifiez ensuite les titres du remplaçant, sur sa fiche d’intervenant.")
         if is_announced(row):
             details.append("Le remplaçant y paraît, et sa déclaration de liens d’intérêts lui est demandée.")
         return details

@@ -18,6 +18,7 @@ from tests.training import factories as training_factories
 from tests.training.registration.helpers import get_counts, move_to_past, run_notifications_inline
 from tests.training.rows import create_nurse, create_option, create_seat, mark, reload, update, update_fee
 from training.catalogue.models import CourseTrainer, ProgrammeItem
+from training.catalogue.services import retire_trainer
 from training.catalogue.speaker_names import SpeakerName, replace_mentions
 from training.catalogue.team import follow_team, replace_speaker
 from training.charter.announced_team import get_announced_team
@@ -121,6 +122,12 @@ def test_newcomer_gets_no_seat_if_the_speakers_had_none_and_the_past_keeps_its_t
         ("charter.interests", "brun@chu.invalid"),
         ("registration.speaker", "roux@chu.invalid"),
     ]
+
+
+def test_retired_trainer_is_no_longer_offered(roux):
+    with record_effects() as effects:
+        retire_trainer(trainer=roux.trainer)
+    assert (reload(roux.trainer).in_use, effects.actions, effects.emails) == (False, ["wagtail.edit"], [])
 
 
 def test_renamed_speaker_stays_as_signed(session, roux):

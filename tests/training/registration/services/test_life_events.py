@@ -194,6 +194,20 @@ def test_seat_passes_to_a_colleague_and_returns_unless_it_is_on_an_invoice(
         assert (refusals, list_states(seat, replacement)) == ([], ["confirmed", "cancelled"])
 
 
+def test_seat_taken_back_is_told_to_both_people_and_one_left_to_the_employer_to_nobody(event):
+    former = create_seat(event, "Aubry", "cancelled", cancellation_reason="replaced")
+    replacement = create_seat(event, "Brun", replaces=former)
+    with record_effects() as effects:
+        reinstating.take_back(replacement=replacement)
+        employers.leave_with_employer(registration=former)
+    assert (list_states(former, replacement), reload(former).ordered_name) == (
+        ["confirmed", "cancelled"],
+        "Anne Aubry",
+    )
+    assert effects.actions == ["registration.cancel", "registration.reinstate", "registration.keep_employer"]
+    assert effects.emails == sent("cancelled", "Brun") + sent("confirmed", "Aubry")
+
+
 def test_absorber_pays_the_whole_order_of_the_absorbed_but_not_its_invoiced_seat(seat, hospital, clinic):
     issue_for(seat)
     order = create_order(seat.session)

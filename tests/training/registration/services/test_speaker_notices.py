@@ -10,7 +10,7 @@ from django.utils import timezone
 from cms.core.dated import today
 from cms.core.french import french_date
 from tests.effects import record_effects
-from tests.training.factories import create_course, create_session
+from tests.training.factories import create_course, create_session, create_trainer
 from tests.training.registration.helpers import OFFICE, register_people
 from tests.training.rows import (
     HERSELF,
@@ -26,6 +26,7 @@ from tests.training.rows import (
     update,
 )
 from training.catalogue.backoffice.sessions import CancelSessionView
+from training.catalogue.models import CourseTrainer
 from training.catalogue.services import cancel_session, update_session_dates
 from training.registration.services import changes, speaker_notices, speakers
 
@@ -114,6 +115,20 @@ def test_author_of_an_order_that_only_has_a_claim_or_a_late_cancellation_is_told
     announce_to_orders(event)
     told = {address for kind, address in cancel(event).emails if kind == "registration.order_changed"}
     assert told == {OFFICE, "rh@lac.invalid"}
+
+
+def test_speaker_of_other_half_days_is_not_told(event):
+    lead = event.course.team.get().trainer
+    guest = CourseTrainer.objects.create(
+        course=event.course, trainer=create_trainer(email="roux@chu.invalid")
+    )
+    for slot in event.slots.all():
+        slot.trainers = [guest.trainer]
+        slot.save()
+    speaker_notices.note_team(reload(event))
+    assert speaker_notices.get_heard(reload(event), lead) == {}
+    move(event)
+    assert announce().emails == [("registration.speaker", "roux@chu.invalid")]
 
 
 def test_speakers_of_a_draft_are_left_to_staff(db):
