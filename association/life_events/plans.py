@@ -65,8 +65,11 @@ def get_held_rows(involvement: Involvement, change: Change, reading: Reading) ->
     """Return the rows of an involvement that the record of a change holds, whoever may read them."""
     is_held = involvement.get_held_filter(change)
     if is_held is None or not involvement.get_paths(reading):
-        return involvement.get_rows().none()
-    keys = involvement.filter_by_record(involvement.get_rows(), reading).filter(is_held).values("pk")
+        return involvement.model._base_manager.none()
+    held = involvement.filter_by_record(involvement.get_rows(), reading).filter(is_held)
+    keys = list(held.order_by().values_list("pk", flat=True))
+    if not keys:  # Most kinds have no row, and `prepare()` takes longer to build than this query to run.
+        return involvement.model._base_manager.none()
     return involvement.prepare(involvement.get_rows().filter(pk__in=keys), reading)
 
 
