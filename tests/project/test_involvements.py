@@ -61,6 +61,7 @@ SCREENS = {
     "consent": pages(PERSON),
     "consultation": detail("meeting", "meeting_id"),
     "contact": pages(ORGANISATION),
+    "contact_address": pages(ORGANISATION),
     "contact_details": pages(PERSON),
     "date_poll": {"/admin/body/sondage/<int:pk>/": "body_id"},
     "edition_delivery": pages("/admin/report/"),
