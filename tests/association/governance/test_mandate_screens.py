@@ -73,7 +73,7 @@ def test_new_site_gets_bodies_and_seats_then_asks_mandates_and_rules(secretary_c
     url = secretary_client.post(url, term | {f"{presidency.pk}-director": Mandate.objects.get().pk})[
         "Location"
     ]
-    assert presidency.mandates.get().organisation == director
+    assert presidency.mandates.get().represented == director
 
     rules = RuleSet.objects.get(body__kind="assembly")
     assert url == reverse("ruleset:modifier", args=[rules.pk])

@@ -323,3 +323,20 @@ def test_the_upgrade_keeps_only_the_organisations_that_no_board_seat_gives(bodie
 
     assert set(Mandate.objects.exclude(organisation=None)) == {seat, outsider}
     assert reload(office).represented == seat.organisation
+
+
+@pytest.mark.parametrize("kind", [EventKind.COLLEGE, EventKind.LEAVING, EventKind.ABSORPTION])
+def test_a_seat_follows_an_absorption_and_ends_with_the_place_in_its_college(seat, office, brive, user, kind):
+    before = get_rows()
+    fields = {
+        EventKind.COLLEGE: {"details": {"college": create_college("Cliniques").pk}},
+        EventKind.LEAVING: {"details": {"cause": "resignation", "reason": "Courrier"}},
+        EventKind.ABSORPTION: {"new_organisation": brive, "details": {"close": True}},
+    }
+
+    event = enter_event(kind, seat.organisation, user=user, **fields[kind])
+
+    expected = [brive, brive] if kind == EventKind.ABSORPTION else []
+    assert [row.represented for row in Mandate.objects.active().with_represented()] == expected
+    assert cancel_event(event=event, user=user) == []
+    assert get_rows() == before
