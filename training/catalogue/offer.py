@@ -85,7 +85,7 @@ class ListedSession(NamedTuple):
 
     @property
     def days(self) -> str:
-        """The days in French, as in « 28 et 29 janvier 2027 »."""
+        """The days in French, as in « 28 et 29 janvier 2027 »."""
         return format_sitting_days(self.sittings)
 
     @property
@@ -111,7 +111,7 @@ class ListedSession(NamedTuple):
 
     @property
     def towns(self) -> str:
-        """The towns, as in « Albi, Rodez »."""
+        """The towns, as in « Albi, Rodez »."""
         return format_towns(self.sittings)
 
 
@@ -480,7 +480,7 @@ class CourseSearch:
 
 
 def format_month(day: date) -> str:
-    """Format a month in French, as in « mars 2027 »."""
+    """Format a month in French, as in « mars 2027 »."""
     return f"{MONTHS[day.month]} {day.year}"
 
 

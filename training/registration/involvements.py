@@ -132,7 +132,7 @@ class StaffRegistrations(BaseRegistrations):
 
 @register
 class SessionsAttended(Involvement[AttendanceMark]):
-    """The rows are the marks in force that say « present ». A record shows the last one of each session."""
+    """The rows are the marks in force that say « present ». A record shows the last one of each session."""
 
     code = "training"
     label = "Formations et événements suivis"

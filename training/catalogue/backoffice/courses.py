@@ -1,4 +1,4 @@
-"""The back-office list, form and detail page of courses (« Formations »)."""
+"""The back-office list, form and detail page of courses (« Formations »)."""
 
 import django_filters
 from django.shortcuts import redirect

@@ -1,4 +1,4 @@
-"""The back-office list, detail page and actions of sessions (« Sessions »)."""
+"""The back-office list, detail page and actions of sessions (« Sessions »)."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any, TypeVar
@@ -439,7 +439,7 @@ class SessionIndexView(RecordIndexView):
 
 
 def format_session_towns(session: CourseSession) -> str:
-    """List the towns of a session, as in « Albi, Rodez », falling back on its modality."""
+    """List the towns of a session, as in « Albi, Rodez », falling back on its modality."""
     return format_towns(session.sittings) or session.city or session.get_modality_display()
 
 

@@ -45,7 +45,7 @@ class CourseSession(Venue, QuickClusterableModel):
     modality = models.CharField(
         "modalité", max_length=10, choices=Venue.Modality, default=Venue.Modality.ON_SITE
     )
-    capacity = models.PositiveSmallIntegerField("places", null=True, blank=True, help_text="Vide : illimité.")
+    capacity = models.PositiveSmallIntegerField("places", null=True, blank=True, help_text="Vide : illimité.")
     external_seats_taken = models.PositiveSmallIntegerField(
         "places réservées hors du site",
         default=0,
@@ -126,7 +126,7 @@ class CourseSession(Venue, QuickClusterableModel):
 
     @property
     def when(self) -> str:
-        """The dates in French: « le 12/03/2027 », « du 12/03/2027 au 14/03/2027 » or « date à fixer »."""
+        """The dates in French: « le 12/03/2027 », « du 12/03/2027 au 14/03/2027 » or « date à fixer »."""
         if self.starts_at is None:
             return "date à fixer"
         first = timezone.localdate(self.starts_at)

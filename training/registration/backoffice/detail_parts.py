@@ -131,7 +131,7 @@ class RegistrationsPart(DetailPart):
         return notices
 
     def get_likely_doubles(self) -> list[str]:
-        """Return « Anne Martin et Anne Martins » for each pair of open registrations with similar names."""
+        """Return « Anne Martin et Anne Martins » for each pair of open registrations with similar names."""
         rows = [row for row in self.rows if row.state in State.upcoming()]
         names = [f"{row.person__first_name} {row.person__last_name}".strip() for row in rows]
         pairs = find_similar_names([row.person__name_key or "" for row in rows])

@@ -54,7 +54,7 @@ def describe_notified_speakers(session: CourseSession) -> list[str]:
 
 
 def add_notify_field(form: forms.BaseForm, course: Course, advice: str = PROGRAMME_ADVICE) -> forms.BaseForm:
-    """Add the unticked box « Prévenir les inscrits » to a form, if the course has upcoming registrations."""
+    """Add the unticked box « Prévenir les inscrits » to a form, if the course has upcoming registrations."""
     registrations = Registration.objects.filter(
         state__in=State.upcoming(),
         session__course=course,

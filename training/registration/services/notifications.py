@@ -45,7 +45,7 @@ if TYPE_CHECKING:
 
 #: The states that have an e-mail template of the same name in training/registration/emails/.
 NOTIFIED_STATES = State.upcoming() | State.withdrawn()
-#: The e-mails that confirm the seat, place and dates. The first one sent counts as the « convocation ».
+#: The e-mails that confirm the seat, place and dates. The first one sent counts as the « convocation ».
 CONVOCATION_TEMPLATES = (State.CONFIRMED, "reminder")
 #: The e-mails that carry the entry code. A change of ticket may bring somebody to the door.
 TEMPLATES_WITH_ENTRY_CODE = (*CONVOCATION_TEMPLATES, "changed")
