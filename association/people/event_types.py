@@ -14,6 +14,18 @@ from cms.core.errors import BusinessRuleError
 FORMS = "association.people.backoffice.event_forms"
 
 
+def get_own_move(event: LifeEvent) -> Change:
+    return get_move(
+        EventKind(event.kind),
+        event.record,
+        event.on,
+        former=event.organisation,
+        new_organisation=event.new_organisation,
+        successor=event.successor,
+        details=event.details,
+    )
+
+
 class PersonEventType(EventType):
     permission = "people.change_person"
 
@@ -37,15 +49,7 @@ class NewEmployer(PersonEventType):
     actions = [outcomes.StartPost()]
 
     def get_changes(self, event: LifeEvent) -> list[Change]:
-        move = get_move(
-            self.kind,
-            event.record,
-            event.on,
-            former=event.organisation,
-            new_organisation=event.new_organisation,
-            successor=event.successor,
-            details=event.details,
-        )
+        move = get_own_move(event)
         if not event.details.get("address"):
             return [move]
         addresses = {name: event.details.get(name, "") for name in ("former", "address")}
@@ -84,15 +88,7 @@ class PostEnd(PostEventType):
     form_class = f"{FORMS}.PostEndForm"
 
     def get_changes(self, event: LifeEvent) -> list[Change]:
-        move = get_move(
-            self.kind,
-            event.record,
-            event.on,
-            former=event.organisation,
-            successor=event.successor,
-            details=event.details,
-        )
-        return [move]
+        return [get_own_move(event)]
 
     def describe(self, event: LifeEvent) -> str:
         return f"Fin d’un poste : {event.organisation}"

@@ -106,6 +106,14 @@ class EndRepresentation(TermsOutcome):
                 "« Désigner un représentant », sur sa fiche."
             )
 
+    def undo(self, undoing: Undoing) -> None:
+        """Tell the holder who comes back from a departure: no e-mail told of it, so none is corrected."""
+        if undoing.row is None or undoing.change.kind not in DEPARTURES:
+            super().undo(undoing)
+            return
+        with representatives.notify_changes(undoing.row.organisation):
+            super().undo(undoing)
+
 
 class PassRepresentation(EndRepresentation):
     code = PassTerm.code

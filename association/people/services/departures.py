@@ -53,9 +53,10 @@ def get_email_before_departure(person: Person) -> str | None:
     """Return the preferred e-mail address that the person had when their departure was recorded, if any."""
     if not person.has_departed():
         return None
+    # The step of a record that was merged into this one has that record as its row.
     steps = Step.objects.filter(event__person=person, outcome=DEPARTURE_ACTION, state=Step.State.DONE)
     # A merge brings the departure of the other record, which may have had no address.
-    results = steps.filter(involvement="").order_by("-pk").values_list("result", flat=True)
+    results = steps.filter(involvement="", row_id=person.pk).order_by("-pk").values_list("result", flat=True)
     return next((result["address"] for result in results if result and result["address"]), None)
 
 
