@@ -35,7 +35,7 @@ ORGANISATION_READERS = tuple(f"organisations.{verb}_organisation" for verb in RE
 
 
 def format_activity(activity: CancerActivity) -> str:
-    """Return an activity's label prefixed by its parent's: « Chirurgie oncologique : A6 – Mammaire »."""
+    """Return an activity's label prefixed by its parent's: « Chirurgie oncologique : A6 – Mammaire »."""
     return f"{activity.parent.label} : {activity.label}" if activity.parent else activity.label
 
 

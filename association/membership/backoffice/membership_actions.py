@@ -105,7 +105,7 @@ class RecordSignatureView(MembershipTransition):
         if not lacking:
             return ["La signature est ajoutée au dossier. Le statut de l’adhésion ne change pas."]
         return [
-            f"Il manque aujourd’hui : {format_list(lacking)}.",
+            f"Il manque aujourd’hui : {format_list(lacking)}.",
             "L’adhésion devient active automatiquement dès que le dossier est complet.",
         ]
 
@@ -221,7 +221,7 @@ class RefuseMembershipView(MembershipEventView):
     def describe_email(self) -> str:
         application = getattr(self.object, "application", None)
         if application is None or not application.has_contact:
-            return "Aucun e-mail n’est envoyé : prévenez l’organisation."
+            return "Aucun e-mail n’est envoyé : prévenez l’organisation."
         return f"Le motif sera envoyé par e-mail à {application.contact_name}, {application.contact_email}."
 
 

@@ -1,4 +1,4 @@
-"""The « Organisations » list, and the detail page of an organisation, which is also that of a member."""
+"""The « Organisations » list, and the detail page of an organisation, which is also that of a member."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ if TYPE_CHECKING:
 
 
 STATUS_LABELS = dict(Status.choices)
-#: Under the name of a hospital, « Actif » or « Suspendu » alone would read as the state of its activity.
+#: Under the name of a hospital, « Actif » or « Suspendu » alone would read as the state of its activity.
 STANDINGS = {Status.ACTIVE: "Adhérent", Status.SUSPENDED: "Adhésion suspendue"}
 #: The label and the icon of each event that the menu of a member names.
 EVENT_SHORTCUTS = {
@@ -104,7 +104,7 @@ class MemberOrganisationInspectView(NoteBoxMixin, OrganisationInspectView):
         return [*notices, *super().get_notices()]
 
     def get_action_buttons(self):
-        """Return the actions of the membership, except those of its line in « En cours »."""
+        """Return the actions of the membership, except those of its line in « En cours »."""
         user = self.request.user
         actions = []
         if self.membership:

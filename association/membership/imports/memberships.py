@@ -243,7 +243,7 @@ class MembershipReader(LineReader):
                 events.append(EventData(kind, on, cells.get(decision) or "", cells.get(reason) or ""))
         if bool(cells.get("ending")) != bool(cells.get("ended_on")):
             line_result.add_error(
-                "Indiquez à la fois la nature et la date de la fin d’adhésion.", "Fin : nature"
+                "Indiquez à la fois la nature et la date de la fin d’adhésion.", "Fin : nature"
             )
         return MembershipRowData(
             sort_in_lifecycle_order(events), cells.get("college"), cells.get("college_since")

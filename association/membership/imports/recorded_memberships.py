@@ -81,7 +81,7 @@ class MembershipIndex:
         elif open_membership:
             day = open_membership.history.get_event(EventKind.APPLICATION).on
             line_result.add_error(
-                f"« {organisation} » a une adhésion en cours, dont la candidature est du {day:%d/%m/%Y}.",
+                f"« {organisation} » a une adhésion en cours, dont la candidature est du {day:%d/%m/%Y}.",
                 "Candidature le",
                 f"{applied_on:%d/%m/%Y}",
             )

@@ -118,7 +118,7 @@ def sign_text(
     if signed_on < text.adopted_on:
         raise BusinessRuleError(f"Ce texte n’a été adopté que le {text.adopted_on:%d/%m/%Y}.")
     if membership.signatures.filter(text=text).exists():
-        raise BusinessRuleError(f"« {membership} » a déjà signé : {text}.")
+        raise BusinessRuleError(f"« {membership} » a déjà signé : {text}.")
     signature = Signature.objects.create(
         membership=membership,
         text=text,
@@ -282,14 +282,14 @@ def check_can_change_college(membership: Membership, college: College, on: date)
         raise BusinessRuleError(f"Cette adhésion se termine avant, le {membership.last_day:%d/%m/%Y}.")
     current = get_college_period(membership, max(on, today()))
     if current and current.college_id == college.pk:
-        raise BusinessRuleError(f"« {membership} » est déjà dans ce collège : {college}.")
+        raise BusinessRuleError(f"« {membership} » est déjà dans ce collège : {college}.")
     if current and on <= current.start_on:
         raise BusinessRuleError(
-            f"« {membership} » est dans le collège « {current.college} » depuis le "
-            f"{current.start_on:%d/%m/%Y} : choisissez une date ultérieure."
+            f"« {membership} » est dans le collège « {current.college} » depuis le "
+            f"{current.start_on:%d/%m/%Y} : choisissez une date ultérieure."
         )
     if not College.objects.filter(pk=college.pk, in_use=True).exists():
-        raise BusinessRuleError(f"Le collège « {college} » n’est plus en vigueur.")
+        raise BusinessRuleError(f"Le collège « {college} » n’est plus en vigueur.")
 
 
 @transaction.atomic
@@ -364,18 +364,18 @@ def check_can_add_event(membership: Membership, kind: EventKind, on: date) -> No
     if last_event and on < last_event.on:
         raise BusinessRuleError(
             f"Le dernier événement de cette adhésion ({last_event.get_kind_display().lower()}) est du "
-            f"{last_event.on:%d/%m/%Y} : la date ne peut pas être plus ancienne."
+            f"{last_event.on:%d/%m/%Y} : la date ne peut pas être plus ancienne."
         )
     if kind not in ENDING_EVENTS:
         return
     if membership.active_from and on <= membership.active_from:
         raise BusinessRuleError(
-            f"Membre depuis le {membership.active_from:%d/%m/%Y} : la date de fin doit être postérieure."
+            f"Membre depuis le {membership.active_from:%d/%m/%Y} : la date de fin doit être postérieure."
         )
     current = get_college_period(membership, today())
     if current and on < current.start_on:
         raise BusinessRuleError(
-            f"Dans le collège « {current.college} » depuis le {current.start_on:%d/%m/%Y} : la date de fin "
+            f"Dans le collège « {current.college} » depuis le {current.start_on:%d/%m/%Y} : la date de fin "
             "doit être postérieure."
         )
 

@@ -96,7 +96,8 @@ def test_admitted_member_holds_what_it_must_sign_with_the_actions_of_the_role(ad
     (held,) = read_held(clinic, reader, "membership", "signing_link")
     assert held.endswith("Il manque : la charte du réseau signée")
     (held,) = read_held(clinic, administrator, "membership")
-    assert "Enregistrer une signature | Envoyer le lien de signature | Changer de collège" in held
+    assert "Enregistrer une signature | Envoyer le lien de signature" in held
+    assert "Changer de collège" in held
     assert read_line(clinic, administrator, Line.OPEN) == ["Signature attendue : admission"]
 
 

@@ -3,7 +3,7 @@
 import pytest
 from django.core.files.base import ContentFile
 
-from association.membership.leaving.services import record_resignation
+from association.membership.leaving.services import attach_letter, record_resignation
 from cms.core.errors import BusinessRuleError
 from tests.association.finance.rows import ago
 from tests.association.membership.rows import create_membership, reload
@@ -16,16 +16,15 @@ def test_resignation_keeps_its_letter_and_may_take_effect_on_its_day():
     member = create_membership()
     letter = ContentFile(b"%PDF", "lettre.pdf")
     with record_effects() as effects:
-        record_resignation(
-            membership=member, letter_date=ago(3), received_on=ago(3), on=ago(3), letter=letter
-        )
+        record_resignation(membership=member, letter_date=ago(3), received_on=ago(3), on=ago(3))
+        attach_letter(membership=member, letter=letter)
     member = reload(member)
     assert (member.status, member.resignation.effective_on, bool(member.resignation.letter)) == (
         "resigned",
         ago(3),
         True,
     )
-    assert (effects.actions, effects.emails) == (["membership.resignation"], [])
+    assert (effects.actions, effects.emails) == (["membership.resignation", "membership.attach_letter"], [])
 
 
 def test_dates_follow_that_of_the_letter_if_it_is_known():

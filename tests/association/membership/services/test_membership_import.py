@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from association.life_events.models import LifeEvent
 from association.membership.dues.services.dues import call_due
 from association.membership.models import Membership
 from association.membership.services.membership_import import (
@@ -54,7 +55,9 @@ def write(membership, **plan):
 
 
 def undo(written):
-    return remove_additions([MembershipToUndo(written.membership.pk, written.created, written.snapshot)])
+    return remove_additions(
+        [MembershipToUndo(written.membership.pk, written.created, written.snapshot)], user=None
+    )
 
 
 def get_periods(membership):
@@ -83,11 +86,25 @@ def test_end_and_change_of_college_of_a_member_are_written_then_undone(member):
     written = write(member, events=events(resignation=END), period=enter(MOVE, before="Hôpitaux"))
     term = member.organisation.representatives.get()
     assert (reload(member).status, get_periods(member)) == ("resigned", [(SINCE, MOVE), (MOVE, END)])
-    assert (term.end_on, written.audit_entries[-1][1]["college"]) == (END, ["Hôpitaux", f"Collège {MOVE}"])
+    assert (term.end_on, set(LifeEvent.objects.values_list("kind", flat=True))) == (
+        END,
+        {"college", "leaving"},
+    )
     assert [row.is_deleted for row in undo(written)] == [False]
     assert (reload(member).status, reload(member).updated_at) == ("active", member.updated_at)
     assert (get_periods(member), get_periods(neighbour)) == ([(SINCE, None)], [(SINCE, END)])
     assert reload(term).end_on is None
+
+
+def test_future_end_of_a_new_membership_is_an_event_that_its_undoing_takes_back():
+    organisation = factories.OrganisationFactory()
+    history = events(application=SINCE, admission=SINCE, resignation=date(2100, 1, 1))
+    [written] = write_memberships(
+        [MembershipPlan(organisation.pk, events=history, period=enter(SINCE))], user=None
+    )
+    assert (LifeEvent.objects.get().state, written.membership.ended_on) == ("planned", date(2100, 1, 1))
+    undo(written)
+    assert (LifeEvent.objects.get().state, organisation.memberships.exists()) == ("cancelled", False)
 
 
 def test_undone_end_reopens_the_last_college_only(member):
@@ -101,9 +118,8 @@ def test_undone_end_reopens_the_last_college_only(member):
 
 def test_member_without_a_current_college_enters_one_and_keeps_its_representative(member):
     member.college_periods.update(end_on=MOVE)
-    written = write(member, period=enter(END))
+    write(member, period=enter(END))
     assert get_periods(member) == [(SINCE, MOVE), (END, None)]
-    assert written.audit_entries[0][1]["college"][0] is None
     assert member.organisation.representatives.get().end_on is None
 
 
@@ -147,4 +163,4 @@ def test_end_cancels_the_calls_of_later_years_and_cannot_then_be_undone(member):
     calls = [call_due(due=create_due(member, 100, year), send=False).invoice for year in (2023, 2024)]
     written = write(member, events=events(resignation=END))
     assert [reload_invoice(call).outstanding for call in calls] == [100, 0]
-    assert "a annulé une cotisation" in find_undo_blockers({member.pk: written.created})[member.pk]
+    assert "annulez-le depuis sa fiche" in find_undo_blockers({member.pk: written.created})[member.pk]
