@@ -32,8 +32,8 @@ from cms.backoffice.transitions import TransitionView
 from cms.core.words import count_common_prefix
 
 WORKING_DAYS_PER_MONTH = 2
-#: `upheavals.py` switches modules, and switches them on again.
-NEVER_DRAWN = {"modules"}
+#: `upheavals.py` switches modules and switches them on again, and draws the events of `life_events.py`.
+NEVER_DRAWN = {"modules", "life_event_person", "life_event_organisation", "life_event_correct"}
 #: How many previews and confirmations may follow a form.
 MAX_CONFIRMATIONS = 3
 #: How many of the newest records are searched for one that allows an action.
@@ -100,12 +100,13 @@ class Wanderer:
         if self.drill.performed[kind.name] == count:
             self.setbacks[kind.name] += 1
 
-    def seek(self, name: str, list_url: str) -> None:
-        """Perform an action on a random record of a list, or raise `Refused`."""
+    def seek(self, name: str, list_url: str, through: str) -> None:
+        """Perform an action that a link of a random record of a list leads to, or raise `Refused`."""
         browser = self._choose_browser(self.kinds[name])
         page = browser.get(list_url)
         if urls := [url for _, url in page.links if get_view_name(url).endswith(":inspect")]:
             page = browser.get(self.random.choice(urls))
+        page = browser.get(page.link(through))
         offers = [offer for offer in self._read(page) if offer.kind.name == name]
         if not offers:
             raise Refused(f"{page.url} does not offer {name}")

@@ -1,4 +1,4 @@
-"""What seldom happens to a network, and touches everything: merges, erasures, modules, a restore."""
+"""What seldom happens to a network, and touches everything: life events, merges, erasures, modules, a restore."""
 
 import io
 import shutil
@@ -11,6 +11,7 @@ from django.core.management import call_command
 from django.test.client import ClientHandler
 from django.urls import reverse
 
+from benchmarks.years_drill import life_events
 from benchmarks.years_drill.checks.erasure import remember_people
 from benchmarks.years_drill.checks.public_pages import draw_pages, watching
 from benchmarks.years_drill.engine import Drill, add_months
@@ -20,15 +21,26 @@ from cms.core.modules import Module
 from cms.ops.backup.services import back_up
 
 #: Each upheaval happens once in each period of this many months, and once in a shorter life.
+LIFE_EVENTS_MONTHS = 1
 MERGE_MONTHS = 3
 ERASURE_MONTHS = 4
 MODULES_MONTHS = 8
 RESTORE_MONTHS = 12
+EVENTS_AT_A_TIME = 3
+
+
+def enter_life_events(drill: Drill, wanderer: Wanderer) -> None:
+    """Decide what the last events left as tasks, and enter new ones."""
+    life_events.decide_tasks(drill)
+    for _ in range(EVENTS_AT_A_TIME):
+        with drill.surviving():
+            life_events.draw_event(drill)
 
 
 def merge(drill: Drill, wanderer: Wanderer) -> None:
     """Merge a person or an organisation with another."""
-    wanderer.seek("merging_with", reverse(drill.random.choice(["person:index", "organisation:index"])))
+    records = reverse(drill.random.choice(["person:index", "organisation:index"]))
+    wanderer.seek("merging_with", records, through="Signaler un changement")
 
 
 def erase(drill: Drill, wanderer: Wanderer) -> None:
@@ -82,6 +94,7 @@ def _watch(upheaval: Callable[[Drill, Wanderer], None], wanderer: Wanderer, dril
 def plan(drill: Drill, wanderer: Wanderer) -> None:
     """Schedule each upheaval on a random day of the second half of each of its periods."""
     periods = {
+        enter_life_events: LIFE_EVENTS_MONTHS,
         merge: MERGE_MONTHS,
         erase: ERASURE_MONTHS,
         switch_modules: MODULES_MONTHS,

@@ -3,11 +3,13 @@
 from datetime import timedelta
 
 from association.finance.models import Invoice
+from association.involvements.events import EventKind
 from association.membership.models import Due, Membership
 from benchmarks.years_drill.calendar.money import book
 from benchmarks.years_drill.calendar.network import admit_member
 from benchmarks.years_drill.calendar.steps import choose, find_link, plan_step, take_step
 from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.life_events import enter_event
 from benchmarks.years_drill.memory import get_memory
 from benchmarks.years_drill.pages import url
 from cms.backoffice.roles import Role
@@ -74,8 +76,4 @@ def absorb_member(drill: Drill) -> None:
     payment = {"amount": round(call.total / 2, 2), "means": "cheque", "reference": drill.values.digits(7)}
     drill.as_role(Role.ACCOUNTANT).submit(url("invoice:payer", call), payment)
     book(drill, f"REMISE CHEQUE {payment['reference']} {call.number}", payment["amount"])
-    form = secretary.get(url("membership:end", membership)).form(field="cause")
-    merger = {"cause": "merger", "into": absorber, "on": drill.today}
-    if "transfer" in form.controls["unpaid_dues"].options:  # Where it is a choice, and not the rule.
-        merger["unpaid_dues"] = "transfer"
-    secretary.submit(form, merger)
+    enter_event(secretary, membership.organisation, EventKind.ABSORPTION, {"into": absorber})

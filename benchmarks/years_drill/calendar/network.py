@@ -4,6 +4,7 @@ from django.db.models import QuerySet
 from django.urls import reverse
 from wagtail.models import Collection, Page
 
+from association.involvements.events import EventKind
 from association.membership.models import College, FoundingText, Membership, MembershipRules
 from association.organisations.models import Organisation
 from association.people.models import Person, User
@@ -14,6 +15,7 @@ from benchmarks.years_drill.checks.documents import note_copy
 from benchmarks.years_drill.checks.erasure import remember_people
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.life_events import enter_event
 from benchmarks.years_drill.memory import get_memory, make_secret
 from benchmarks.years_drill.pages import url
 from cms.backoffice.roles import Role
@@ -200,9 +202,8 @@ def rename_member(drill: Drill) -> None:
     member = choose(drill, Membership.objects.active().order_by("pk"), "member")
     name = f"Hôpital {drill.values.last_name()}"
     with watching(drill, "/adherents/"):
-        drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR).submit(
-            url("organisation:edit", member.organisation), {"name": name, "display_name": name}
-        )
+        secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
+        enter_event(secretary, member.organisation, EventKind.RENAMING, {"name": name, "display_name": name})
 
 
 def change_college(drill: Drill) -> None:
@@ -210,7 +211,9 @@ def change_college(drill: Drill) -> None:
     others = College.objects.filter(slug__in=COLLEGES, in_use=True).exclude(name=member.college_name)
     change = {"college": choose(drill, others.order_by("pk"), "other college"), "on": drill.today}
     with watching(drill, "/adherents/"):
-        drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR).submit(url("membership:change-college", member), change)
+        enter_event(
+            drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR), member.organisation, EventKind.COLLEGE, change
+        )
 
 
 def erase_former_trainee(drill: Drill) -> None:

@@ -3,6 +3,7 @@
 import re
 from datetime import date, timedelta
 
+from association.involvements.events import EventKind
 from association.people.models import Person
 from benchmarks.years_drill.calendar.steps import at, find_link, plan_step, press
 from benchmarks.years_drill.calendar.training import invoice_seats, record_attendance
@@ -10,6 +11,7 @@ from benchmarks.years_drill.checks.agreement.training import STATEMENT
 from benchmarks.years_drill.checks.documents import note_copy, note_new_documents
 from benchmarks.years_drill.checks.screens import read_archive
 from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.life_events import enter_event
 from benchmarks.years_drill.memory import get_memory
 from benchmarks.years_drill.pages import url
 from cms.backoffice.roles import Role
@@ -78,5 +80,5 @@ def fetch_proof(drill: Drill, session: CourseSession, order: str) -> None:
 def change_surname(drill: Drill, person: Person, order: str) -> None:
     note_new_documents(drill)
     name = drill.values.last_name()
-    drill.as_role(Role.NETWORK_ADMINISTRATOR).submit(url("person:edit", person), {"last_name": name})
+    enter_event(drill.as_role(Role.NETWORK_ADMINISTRATOR), person, EventKind.NAME, {"last_name": name})
     get_memory(drill).orders[order].append(name)

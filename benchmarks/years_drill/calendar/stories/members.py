@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from association.involvements.events import EventKind
 from association.membership.models import (
     Application,
     ChangeProposal,
@@ -24,6 +25,7 @@ from benchmarks.years_drill.calendar.network import (
 )
 from benchmarks.years_drill.calendar.steps import choose, find_link, find_links, hand_over, plan_step, press
 from benchmarks.years_drill.engine import Drill
+from benchmarks.years_drill.life_events import enter_event
 from benchmarks.years_drill.pages import Upload, url
 from cms.backoffice.roles import Role
 from cms.imports.models import ImportBatch
@@ -208,7 +210,7 @@ def welcome_hospital(drill: Drill) -> None:
 
 
 def change_director(drill: Drill, membership: Membership) -> None:
-    _get_secretary(drill).submit(url("membership:direction", membership), _invent_director(drill))
+    enter_event(_get_secretary(drill), membership.organisation, EventKind.DIRECTOR, _invent_director(drill))
     hand_over(drill, url("membership:inspect", membership))
 
 

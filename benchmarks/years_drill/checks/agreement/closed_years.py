@@ -18,6 +18,8 @@ PAST_CORRECTION = "tumorboard:corriger-le-passe"
 #: The actions that correct who was a member, or rename a college, and ask for no date.
 MEMBER_CORRECTIONS = (
     "college:edit",
+    "life_event_cancel",
+    "life_event_correct",
     "membership:supprimer",
     "merging_compare",
     "merging_undo",
