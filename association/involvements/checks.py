@@ -8,7 +8,7 @@ from django.core.exceptions import FieldError
 from django.db.models import Field
 
 from association.involvements import registry
-from association.involvements.events import ORGANISATION_EVENTS, PERSON_EVENTS, EventKind
+from association.involvements.events import ORGANISATION_EVENTS, PERSON_EVENTS
 from association.involvements.registry import Involvement
 from cms.core.discovery import get_added_apps
 
@@ -26,6 +26,7 @@ def check_involvements(app_configs: object, **kwargs: object) -> list[CheckMessa
             errors.append(Error(mistake, hint=hint, obj=involvement.code, id="involvements.E002"))
         else:
             declared |= _get_covered_names(involvement)
+            errors += _check_events(involvement)
     references = {_get_name(field): field for field in _iter_references()}
     for name in sorted(references.keys() - declared):
         errors.append(
@@ -40,12 +41,18 @@ def check_involvements(app_configs: object, **kwargs: object) -> list[CheckMessa
     return errors
 
 
-def get_undeclared_events(involvement: Involvement) -> list[EventKind]:
-    """Return the events of its records of which an involvement says nothing, or two opposite things."""
+def _check_events(involvement: Involvement) -> Iterator[Error]:
+    """Report the events of its records of which an involvement says nothing, or two opposite things."""
     events = set(PERSON_EVENTS if involvement.person else ())
     events.update(ORGANISATION_EVENTS if involvement.organisation else ())
     declared_once = involvement.outcomes.keys() ^ involvement.unaffected_by
-    return sorted(events - declared_once)
+    if names := sorted(event.name for event in events - declared_once):
+        yield Error(
+            f"This involvement does not say what these events do to it: {', '.join(names)}.",
+            hint="List each one either in `outcomes` or in `unaffected_by`.",
+            obj=involvement.code,
+            id="involvements.E003",
+        )
 
 
 def _iter_references() -> Iterator[Field]:

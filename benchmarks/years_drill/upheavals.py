@@ -1,4 +1,4 @@
-"""What seldom happens to a network, and touches everything: life events, merges, erasures, modules, a restore."""
+"""What touches everything in a network: life events, merges, erasures, modules, a restore."""
 
 import io
 import shutil

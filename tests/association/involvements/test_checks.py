@@ -4,6 +4,8 @@ import pytest
 
 from association.involvements import registry
 from association.involvements.checks import check_involvements
+from association.involvements.events import ALL_EVENTS, EventKind
+from association.involvements.outcomes import Keep
 from association.involvements.registry import Involvement, Sentence
 from association.people.models import Affiliation
 
@@ -17,6 +19,7 @@ def declare(monkeypatch, **attributes):
         "permissions": ("people.view_person",),
         "person": ("person",),
         "organisation": ("organisation",),
+        "unaffected_by": ALL_EVENTS,
         "describe": lambda self, row, reading: Sentence(""),
     }
     values = {name: value for name, value in (defaults | attributes).items() if value is not None}
@@ -35,6 +38,14 @@ def test_field_may_be_declared_as_no_involvement(monkeypatch):
     monkeypatch.setattr(registry, "_exempt_fields", dict(registry._exempt_fields))
     registry.declare_no_involvement("people.Affiliation.organisation", reason="A test.")
     assert check_involvements(None) == []
+
+
+def test_event_must_be_declared_once_and_only_once(monkeypatch):
+    outcomes = {EventKind.DEATH: [Keep()], EventKind.NAME: [Keep()]}
+    declare(monkeypatch, outcomes=outcomes, unaffected_by=ALL_EVENTS - {EventKind.DEATH, EventKind.COLLEGE})
+    [error] = check_involvements(None)
+    assert error.id == "involvements.E003"
+    assert error.msg.endswith(": COLLEGE, NAME.")
 
 
 @pytest.mark.parametrize(
