@@ -63,9 +63,11 @@ SCREENS = {
     "contact": pages(ORGANISATION),
     "contact_address": pages(ORGANISATION),
     "contact_details": pages(PERSON),
+    "convocation": detail("meeting", "meeting_id"),
     "date_poll": {"/admin/body/sondage/<int:pk>/": "body_id"},
     "edition_delivery": pages("/admin/report/"),
     "group_action": detail("group", "group_id"),
+    "group_invitation": detail("groupmeeting", "meeting_id"),
     "group_meeting": detail("groupmeeting", "meeting_id"),
     "guideline_author": detail("referentiels", "page.lifecycle.pk"),
     "guideline_review": detail("referentiels", "page.lifecycle.pk"),
@@ -150,7 +152,7 @@ def kinds_by_record(sample_data):
             keys = {min(records)}  # Without a row, a kind may still have a line or an action.
             for path in getattr(kind, side):
                 keys |= set(kind.get_rows().values_list(path, flat=True))
-            for key in records.keys() & {int(key) for key in keys if key}:
+            for key in records.keys() & {int(key) for key in keys if str(key).isdigit()}:
                 codes[records[key]].add(kind.code)
     return dict(codes)
 
