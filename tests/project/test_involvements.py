@@ -87,6 +87,8 @@ SCREENS = {
     "project_step": detail("project", "project_id"),
     "public_profile": pages(PERSON),
     "representative": pages("/admin/membership/"),
+    "sent_convocation": detail("meeting", "meeting_id"),
+    "sent_group_invitation": detail("groupmeeting", "meeting_id"),
     "sentinel_answer": detail("cycle", "cycle_id"),
     "signature": detail("membership", "membership_id"),
     "signing_link": pages("/admin/membership/signing-link/"),
