@@ -16,6 +16,7 @@ from association.finance.models import Invoice, Payment
 from association.finance.outcomes import KeepCredit, KeepOwed, ReaddressInvoice, WriteOffInvoice
 from association.finance.querysets import IS_OWED_BACK, WHOLE_LEDGER_PERMISSION, build_credit, build_is_unpaid
 from association.finance.resending import ResendInvoice
+from association.finance.rules import Source
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.resending import on_new_address
@@ -103,6 +104,12 @@ class Invoices(LedgerInvolvement[Invoice]):
         return build_is_unpaid(Invoice)
 
     def get_current_filter(self) -> Q:
+        return self.is_unpaid
+
+    def get_held_filter(self, change: Change) -> Q:
+        """Leave the calls for dues to association.membership, which settles them when a member leaves."""
+        if change.kind in CLOSING_EVENTS:
+            return self.is_unpaid & ~Q(source=Source.DUES)
         return self.is_unpaid
 
     def prepare(self, rows: QuerySet[Invoice], reading: Reading) -> QuerySet[Invoice]:

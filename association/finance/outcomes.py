@@ -7,7 +7,6 @@ from typing import Any
 from django.db.models import QuerySet
 
 from association.finance.models import Invoice
-from association.finance.rules import Source
 from association.finance.services.invoices import lock_invoices, reverse_write_off, write_off
 from association.finance.services.sending import readdress_invoice
 from association.involvements.events import Change, EventKind, Outcome, Undoing
@@ -21,12 +20,7 @@ from cms.core.errors import BusinessRuleError
 
 
 class KeepOwed(Keep):
-    """The dues have their own outcomes, in association.membership."""
-
     label = "Reste due, à son nom"
-
-    def is_possible(self, row: Invoice, change: Change) -> bool:
-        return row.source != Source.DUES
 
     def get_details(self, row: Invoice, change: Change) -> list[str]:
         if change.kind != EventKind.ABSORPTION:
@@ -41,9 +35,6 @@ class WriteOffInvoice(Outcome[Invoice]):
     code = "write_off"
     label = "Est passée en perte"
     permission = "finance.audit_invoice"
-
-    def is_possible(self, row: Invoice, change: Change) -> bool:
-        return row.source != Source.DUES
 
     def get_watched_rows(self, row: Invoice, change: Change) -> list[QuerySet]:
         return []

@@ -11,6 +11,7 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from association.involvements import events
+from association.involvements.outcomes import Follow
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import describe_period, offer_transitions, tag_if_upcoming
 from association.involvements.year import Year, YearFacts
@@ -60,6 +61,11 @@ class Memberships(MembershipInvolvement[Membership]):
     organisation = ("organisation",)
     end = "ended_on"
     position = 10
+    outcomes = {
+        **dict.fromkeys(ENDINGS, (Follow("Prend fin"),)),
+        events.EventKind.COLLEGE: (Follow("Continue, dans le nouveau collège"),),
+    }
+    unaffected_by = events.ORGANISATION_EVENTS - outcomes.keys()
 
     def prepare(self, rows: QuerySet[Membership], reading: Reading) -> QuerySet[Membership]:
         return annotate_missing_signatures(rows.with_college())  # type: ignore[attr-defined]

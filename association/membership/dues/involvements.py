@@ -15,7 +15,12 @@ from association.involvements.registry import Involvement, Line, Reading, Senten
 from association.involvements.sentences import offer_transitions
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
-from association.membership.dues.outcomes import CancelLaterDue, SettleDue, SettleUnaskedDues
+from association.membership.dues.outcomes import (
+    CancelLaterDue,
+    SettleDue,
+    SettleUnaskedDues,
+    get_unasked_dues,
+)
 from association.membership.dues.services.leaving import UnpaidDuesOutcome, get_unpaid_dues
 from association.membership.models import Due, Membership
 from association.membership.outcomes import ENDINGS
@@ -70,6 +75,9 @@ class UncalledDues(DueInvolvement):
 
     def get_current_filter(self) -> Q:
         return self.is_to_call
+
+    def get_held_filter(self, change: Change) -> Q | None:
+        return None if change.kind in ENDINGS else self.is_to_call
 
     def prepare(self, rows: QuerySet[Due], reading: Reading) -> QuerySet[Due]:
         return rows.uncalled().select_related("membership__organisation")  # type: ignore[attr-defined]
@@ -130,7 +138,9 @@ class OpenDues(DueInvolvement):
     outcomes = dict.fromkeys(ENDINGS, (CancelLaterDue(), *map(SettleDue, UnpaidDuesOutcome)))
     unaffected_by = ORGANISATION_EVENTS - ENDINGS
 
-    def get_held_filter(self, change: Change) -> Q:
+    def get_held_filter(self, change: Change) -> Q | None:
+        if change.kind not in ENDINGS:
+            return None
         is_later = Q(membership__organisation=change.record, year__gt=get_last_day(change.on).year)
         return is_later | Q(pk__in=get_unpaid_dues(change.record).values("pk"))
 
@@ -154,8 +164,11 @@ class UnaskedDues(Involvement[Membership]):
     outcomes = dict.fromkeys(ENDINGS, tuple(map(SettleUnaskedDues, UnpaidDuesOutcome)))
     unaffected_by = ORGANISATION_EVENTS - ENDINGS
 
-    def get_held_filter(self, change: Change) -> Q:
-        return Q(ended_on=None) | Q(ended_on__gte=change.on)
+    def get_held_filter(self, change: Change) -> Q | None:
+        if change.kind not in ENDINGS:
+            return None
+        memberships = change.record.memberships.filter(Q(ended_on=None) | Q(ended_on__gte=change.on))
+        return Q(pk__in=[membership.pk for membership in memberships if get_unasked_dues(membership, change)])
 
     def describe(self, row: Membership, reading: Reading) -> Sentence:
         return Sentence("Cotisation qui ne lui a pas été demandée")
