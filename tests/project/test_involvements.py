@@ -85,6 +85,7 @@ SCREENS = {
     "programme_interest": detail("fundingcharter", "charter_id"),
     "project_partner": detail("project", "project_id"),
     "project_step": detail("project", "project_id"),
+    "proxy": detail("meeting", "giver.meeting_id"),
     "public_profile": pages(PERSON),
     "representative": pages("/admin/membership/"),
     "sent_convocation": detail("meeting", "meeting_id"),
