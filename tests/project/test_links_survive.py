@@ -302,7 +302,7 @@ class LinksSurvive(TestCase):
         for person in people:
             PersonEmail.objects.create(person=person, address=f"sure.{person.pk}@exemple.invalid")
         still_open = {"training_opinion", "training_partner_opinion", "acknowledgement_link"}
-        still_open |= {"newsletter_preferences", "newsletter_unsubscribe"}
+        still_open |= {"newsletter_unsubscribe"}
         assert unverified_links.keys() - self.closed(unverified_links) == still_open
         PersonEmail.objects.filter(address__startswith="dite.").delete()
         assert unverified_links.keys() - self.closed(unverified_links) == {"newsletter_unsubscribe"}

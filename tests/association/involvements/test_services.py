@@ -245,7 +245,8 @@ def test_edit_is_reverted_from_the_thread_after_one_confirmation(client, adminis
     person = create_person(email=OLD, last_name="Ancien")
     edit_url = reverse("person:edit", args=[person.pk])
     client.post(edit_url, read_form(client.get(edit_url)) | {"last_name": "Neuf", "emails-0-address": NEW})
-    url = reverse("person:revert", args=[person.pk, AuditEntry.objects.for_instance(person).get().pk])
+    entry = AuditEntry.objects.for_instance(person).get(action="backoffice.edit")
+    url = reverse("person:revert", args=[person.pk, entry.pk])
     assert url in client.get(person.get_backoffice_url()).text
     assert "Nom : Neuf → Ancien" in client.get(url).text
     assert "Dominique Ancien" in client.post(url, follow=True).text

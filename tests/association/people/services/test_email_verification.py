@@ -109,8 +109,9 @@ def test_account_has_verified_only_the_very_addresses_that_it_proved_and_still_h
     anne.user.emailaddress_set.create(email="ajoutee@chu.invalid")
     email = verify(type_address(anne))
     assert get_all_verified_addresses(anne.user) == {ANNE, TYPED}
-    assert get_sign_in_addresses(anne.user) == {ANNE}
+    assert get_sign_in_addresses(anne.user) == {ANNE, TYPED}
 
+    anne.user.emailaddress_set.filter(email=TYPED).delete()
     PersonEmail.objects.filter(pk=email.pk).update(address="corrigee@chu.invalid")
     create_person(email=TYPED)
 

@@ -149,7 +149,11 @@ def test_last_address_stays_only_if_it_is_in_use_by_somebody_who_has_an_account(
 def test_sign_in_address_is_not_removed_from_the_record(florence, anne):
     add_address(anne, SECOND)
 
-    for by, refusal in ((anne.user, "vous connecter"), (florence, "détachez"), (None, "détachez")):
+    for by, refusal in (
+        (anne.user, "vous connecter"),
+        (florence, "Signaler un changement"),
+        (None, "détachez"),
+    ):
         with pytest.raises(BusinessRuleError, match=refusal):
             remove_email(email=anne.emails.get(address=ANNE), user=by)
 

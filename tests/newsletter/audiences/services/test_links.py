@@ -37,16 +37,17 @@ def test_footer_token_of_a_contact_needs_its_signature_its_address_and_its_newsl
     assert links.load_recipient_token(token, to_unsubscribe=True) is None
 
 
-def test_footer_token_of_a_former_address_works_until_the_persons_links_are_revoked(newsletter):
+def test_footer_token_of_a_former_address_only_unsubscribes_until_links_are_revoked(newsletter):
     person = create_person("anne")
     PersonEmail.objects.create(person=person, address="seconde@chu.invalid")
     campaign = create_campaign(create_issue(newsletter))
     for address in (ANNE, "avant@chu.invalid"):
         create_delivery(campaign, address, to=person)
     former = links.sign_recipient_token("p", person.pk, newsletter.pk, "avant@chu.invalid")
-    assert links.load_recipient_token(former).find_address() == "avant@chu.invalid"
-    Person.objects.update(links_revoked_at=factories.now())
     assert links.load_recipient_token(former) is None
+    assert links.load_recipient_token(former, to_unsubscribe=True).find_address() == "avant@chu.invalid"
+    Person.objects.update(links_revoked_at=factories.now())
+    assert links.load_recipient_token(former, to_unsubscribe=True) is None
     assert links.load_recipient_token(make_recipient_token(person, newsletter)).subscriber == person
 
 
