@@ -152,7 +152,7 @@ def test_sign_in_address_is_not_removed_from_the_record(florence, anne):
     for by, refusal in (
         (anne.user, "vous connecter"),
         (florence, "Signaler un changement"),
-        (None, "détachez"),
+        (None, "Signaler un changement"),
     ):
         with pytest.raises(BusinessRuleError, match=refusal):
             remove_email(email=anne.emails.get(address=ANNE), user=by)
