@@ -9,8 +9,8 @@ from django.utils import timezone
 from association.governance.meetings.services import convocation, minutes, proxies
 from association.governance.meetings.services.minutes_distribution import send_minutes
 from association.governance.models import AgendaDocument, Answer, Meeting, Proxy
+from association.involvements.events import EventKind
 from association.membership.representatives.models import Representative
-from association.membership.services import memberships
 from tests import factories
 from tests.association.governance.convocation_helpers import create_account_for
 from tests.association.governance.factories import (
@@ -20,6 +20,7 @@ from tests.association.governance.factories import (
     get_participant,
     start_meeting,
 )
+from tests.association.life_events.helpers import enter_event
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.public_site import make_site
@@ -56,7 +57,7 @@ def test_giver_is_asked_to_answer_again_after_proxy_is_declined(client, meeting)
 def test_applicant_for_former_member_cannot_read_its_past_meetings(client, meeting):
     hospital = get_participant(meeting, "Hôpitaux 1").organisation
     minutes.draft_minutes(meeting=end_meeting(start_meeting(meeting)))
-    memberships.resign(membership=hospital.memberships.get(), on=factories.today(), user=None)
+    enter_event(EventKind.LEAVING, hospital)
     factories.create_candidate(hospital, on=factories.today())
     stranger = factories.create_person(user=factories.UserFactory())
     factories.create_representative(stranger, hospital, start_on=factories.today())
