@@ -11,7 +11,7 @@ from association.custom_fields.models import CustomField
 from association.finance.models import FinanceSettings, Invoice, Payment
 from association.membership.dues.rules import DueState
 from association.membership.dues.services import dues
-from association.membership.models import Due, DuesRate, Membership
+from association.membership.models import Due, DuesRate
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
@@ -215,7 +215,7 @@ def test_zero_written_off_or_partly_paid_due_is_not_exempted(member):
 def test_exemption_of_a_due_that_a_merger_transferred_stands(member):
     due = create_due(member, call={"organisation": factories.OrganisationFactory()})
     due.state = DueState.EXEMPT
-    Membership.objects.update(merged_into=Invoice.objects.latest("pk").organisation)
+    due.membership.merged_into = due.invoice.organisation
     with pytest.raises(BusinessRuleError, match="après la fusion"):
         dues.check_exempt(due)
 
