@@ -254,7 +254,8 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
 
     def get_queryset(self, request):
         day = get_as_of_date(request)
-        rows = Membership.objects.select_related("organisation__type").with_college(day).with_status(day)
+        rows = Membership.objects.select_related("organisation__type", "resignation")
+        rows = rows.with_college(day).with_status(day)
         return annotate_missing_signatures(rows.exclude(status_on=None), day)
 
     def get_urlpatterns(self):
