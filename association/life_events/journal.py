@@ -69,13 +69,28 @@ def restore_rows(entries: Sequence[Entry], unwatched: Collection[str] = ()) -> l
     added = [entry for entry in entries if "before" not in entry]
     changed = [entry for entry in entries if "before" in entry and "after" in entry]
     deleted = [entry for entry in entries if "after" not in entry]
+    # Added rows go first, to free their place, except those to which a changed row now points.
+    needed = [entry for entry in added if any(_points_to(other, entry) for other in changed)]
     try:
         with transaction.atomic():
             for entry in reversed(added):
+                if entry not in needed:
+                    _delete_added_row(entry, entries, unwatched)
+            restored = [_change_back(entry, unwatched) for entry in changed]
+            for entry in reversed(needed):
                 _delete_added_row(entry, entries, unwatched)
-            return [*(_change_back(entry, unwatched) for entry in changed), *map(_insert_again, deleted)]
+            return [*restored, *map(_insert_again, deleted)]
     except IntegrityError:
         raise BusinessRuleError(f"Un élément ajouté depuis occupe sa place. {ADVICE}") from None
+
+
+def _points_to(entry: Entry, target: Entry) -> bool:
+    return any(
+        isinstance(column, ForeignKey)
+        and column.related_model._meta.label_lower == target["model"]
+        and str(entry["after"][column.attname]) == str(target["pk"])
+        for column in get_columns(apps.get_model(entry["model"]), entry["after"])
+    )
 
 
 def _delete_added_row(entry: Entry, entries: Sequence[Entry], unwatched: Collection[str]) -> None:

@@ -29,6 +29,15 @@ def test_added_changed_and_deleted_rows_go_back_and_later_edits_of_other_columns
     assert list(Affiliation.objects.order_by("pk").values()) == expected
 
 
+def test_added_row_to_which_a_changed_one_points_is_deleted_last():
+    post = create_affiliation()
+    former = post.organisation
+    with watch_rows([Organisation.objects.all(), Affiliation.objects.all()]) as journal:
+        Affiliation.objects.update(organisation=OrganisationFactory())
+    restore_rows(journal)
+    assert Affiliation.objects.get().organisation == Organisation.objects.get() == former
+
+
 def test_added_row_on_which_another_now_depends_is_not_deleted():
     with watch_rows([Person.objects.all()]) as journal:
         person = PersonFactory()
