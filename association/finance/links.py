@@ -28,6 +28,7 @@ class InvoiceLink(PersonalLink[Invoice]):
 
     purpose = "finance.invoice"
     url_name = "invoice_page"
+    ends_with_death = False
     may_be_quoted = True
 
     @classmethod

@@ -30,6 +30,9 @@ class Person(Protocol):
     def is_erased(self) -> bool: ...
 
     @property
+    def has_died(self) -> bool: ...
+
+    @property
     def preferred_email(self) -> str | None: ...
 
     def get_emails(self) -> list[str]: ...
@@ -55,6 +58,7 @@ class PersonalLink[Target: Model]:
         url_name: The name of the URL pattern, whose only argument is `token`.
         max_age: How long a link lasts, or None if it lasts as long as its target.
         ends_with_unverified_email: False for a harmless link that is sent once. See `get_required_email()`.
+        ends_with_death: False for a link that the heirs of its recipient still need.
         may_be_quoted: True if the link opens only what its e-mail is about, and neither votes nor signs.
             Otherwise the outbox gives that e-mail no Reply-To, because a reply quotes the link.
         own_mail_kinds: For a link that opens more than one matter, the only kinds of e-mail that may carry
@@ -68,6 +72,7 @@ class PersonalLink[Target: Model]:
     url_name: str
     max_age: timedelta | None = None
     ends_with_unverified_email = True
+    ends_with_death = True
     may_be_quoted = False
     own_mail_kinds: tuple[str, ...] = ("*",)
     request_url_name = ""
@@ -226,7 +231,7 @@ class PersonalLink[Target: Model]:
         return links_revoked_at.timestamp() if links_revoked_at else 0
 
     def _is_valid_for_person(self, person: Person, email_hash: str, known_recovery: float) -> bool:
-        if person.is_erased:
+        if person.is_erased or (person.has_died and self.ends_with_death):
             return False
         # A request that began before the revocation can still issue a link just after it. Reject that too.
         if (

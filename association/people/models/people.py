@@ -200,6 +200,10 @@ class Person(CustomValuesModel, QuickClusterableModel):
         return self.departed_on is not None and (until is None or until > self.departed_on)
 
     @property
+    def has_died(self) -> bool:
+        return self.departure_reason == self.DepartureReason.DIED
+
+    @property
     def departure_message(self) -> str:
         """The French sentence that says since when the person no longer takes part in the network."""
         return f"{self} ne participe plus au réseau depuis le {french_date(self.departed_on)}."
