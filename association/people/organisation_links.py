@@ -14,6 +14,7 @@ from django.urls import reverse
 from association.organisations.models import Organisation, OrganisationContact
 from association.people.models import Person
 from association.people.recipients import get_billing_recipient
+from cms.core.dated import ends_after_q, today
 from cms.links.tokens import PersonalLink
 from cms.mail.models import Message
 from cms.mail.repeats import is_sending_again
@@ -36,7 +37,9 @@ class OrganisationLink(PersonalLink[Organisation]):
     def get_queryset(cls) -> QuerySet[Organisation]:
         """Return the admitted organisations. Anybody can apply in the name of a hospital."""
         model: Any = Organisation._meta.get_field("memberships").related_model
-        admitted = model.objects.open().exclude(status=model.Status.CANDIDATE)
+        # The stored status follows a planned end only when a job has run.
+        running = model.objects.open().filter(ends_after_q(today(), "ended_on"))
+        admitted = running.exclude(status=model.Status.CANDIDATE)
         return Organisation.objects.filter(Exists(admitted.filter(organisation=OuterRef("pk"))))
 
     def get_allowed_recipients(self) -> Iterator[Person | str]:

@@ -39,7 +39,8 @@ class ConfirmationLink(PersonalLink):
 
     @classmethod
     def get_queryset(cls) -> QuerySet[Confirmation]:
-        return Confirmation.objects.select_related("campaign", "organisation")
+        confirmations = Confirmation.objects.filter(organisation__in=OrganisationLink.get_queryset())
+        return confirmations.select_related("campaign", "organisation")
 
     def get_allowed_recipients(self) -> Iterable[Person | str]:
         return get_record_keepers(self.target.organisation)
