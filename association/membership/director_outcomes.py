@@ -51,6 +51,12 @@ class PassMailbox(Outcome[Organisation]):
             )
         return details
 
+    def get_told(self, row: Organisation, change: Change) -> list[str | None]:
+        """Return the director's usual address if the inherited one takes its place."""
+        inherited = change.details.get("inherited_email")
+        usual = change.successor.preferred_email
+        return [usual] if inherited in get_passing_addresses(change) and inherited != usual else []
+
     def get_watched_rows(self, row: Organisation, change: Change) -> list[QuerySet]:
         """Watch nothing: an account and its password must not be copied to the journal."""
         return []
