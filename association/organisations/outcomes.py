@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from django.db.models import QuerySet
 
-from association.involvements.events import DEPARTURES, MOVES, Change, EventKind, Outcome
+from association.involvements.events import DEPARTURES, Change, EventKind, Outcome
 from association.involvements.outcomes import Follow, Keep, check_successor
 from association.organisations.models import Organisation, OrganisationContact, Partnership
 from association.organisations.services import absorptions, contacts
@@ -205,9 +205,9 @@ class KeepMailbox(MailboxOutcome):
     is_dated = True
 
 
+_LOST_MAILBOX_OUTCOMES = (RemoveMailbox(), PassMailbox(), KeepMailbox())
 MAILBOX_OUTCOMES: dict[EventKind, tuple[Outcome, ...]] = {
-    **dict.fromkeys(
-        MOVES | DEPARTURES, (PassMailboxToDirector(), RemoveMailbox(), PassMailbox(), KeepMailbox())
-    ),
+    **dict.fromkeys(DEPARTURES | {EventKind.EMPLOYER}, _LOST_MAILBOX_OUTCOMES),
+    EventKind.POST_END: (PassMailboxToDirector(), *_LOST_MAILBOX_OUTCOMES),
     EventKind.EMAIL: (ReplaceMailbox(), RemoveMailbox(), KeepMailbox()),
 }

@@ -20,7 +20,7 @@ from association.people.models import (
     PersonEmail,
     PublicProfile,
 )
-from association.people.outcomes import EndPost, LeavePost, TransferPost
+from association.people.outcomes import EndPost, FollowFunction, LeavePost, TransferPost
 from association.people.reversals import PersonReversal
 from association.people.services.public_profiles import get_published_profiles
 from cms.backoffice.display import Tone, link, link_to_record, mailto, phone_link, status_tag
@@ -97,6 +97,7 @@ class Posts(Involvement[Affiliation]):
     outcomes = {
         **dict.fromkeys(MOVES, (LeavePost(),)),
         **dict.fromkeys(DEPARTURES, (EndPost(),)),
+        EventKind.FUNCTION: (FollowFunction("Prend la nouvelle fonction"),),
         EventKind.ABSORPTION: (TransferPost(),),
     }
     unaffected_by = ALL_EVENTS - outcomes.keys()

@@ -7,6 +7,7 @@ from datetime import date
 from django.db.models import QuerySet
 
 from association.involvements.events import Change, Outcome, Undoing
+from association.involvements.outcomes import Follow
 from association.people.models import Affiliation, Person, User
 from association.people.moves import is_left
 from association.people.services import affiliations, departures, names
@@ -141,6 +142,11 @@ class ChangeFunction(PostAction):
     def get_values(self, change: Change) -> dict[str, str]:
         """Return what changes. An empty value leaves the former one."""
         return {name: change.details[name] for name in ("function", "service") if change.details.get(name)}
+
+
+class FollowFunction(Follow):
+    def is_possible(self, row: Affiliation, change: Change) -> bool:
+        return bool(row.pk == change.details.get("post"))
 
 
 class Rename(Outcome[Person]):

@@ -6,7 +6,7 @@ from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
-from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES
+from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import describe_period, join_parts, offer_transitions, tag_if_upcoming
 from association.membership.outcomes import ENDINGS
@@ -14,6 +14,7 @@ from association.membership.representatives.models import Representative
 from association.membership.representatives.outcomes import (
     DEPARTURE_OUTCOMES,
     MOVE_OUTCOMES,
+    POST_END_OUTCOMES,
     EndWithMembership,
 )
 from association.membership.representatives.querysets import CONTACT_PROBLEMS
@@ -37,7 +38,8 @@ class Representatives(Involvement[Representative]):
     line = Line.CALL
     position = 10
     outcomes = {
-        **dict.fromkeys(MOVES, MOVE_OUTCOMES),
+        EventKind.EMPLOYER: MOVE_OUTCOMES,
+        EventKind.POST_END: POST_END_OUTCOMES,
         **dict.fromkeys(DEPARTURES, DEPARTURE_OUTCOMES),
         **dict.fromkeys(ENDINGS, (EndWithMembership(),)),
     }

@@ -156,10 +156,9 @@ class FollowDirector(Follow):
         return bool(row.organisation_id == change.details.get(HANDED_OVER))
 
 
-MOVE_OUTCOMES = (
-    EndRepresentation(),
-    PassRepresentation(),
-    KeepRepresentation(),
+MOVE_OUTCOMES = (EndRepresentation(), PassRepresentation(), KeepRepresentation())
+POST_END_OUTCOMES = (
+    *MOVE_OUTCOMES,
     FollowDirector("Prend fin : la nouvelle direction représente l’organisation"),
 )
 DEPARTURE_OUTCOMES = (EndRepresentation(), PassRepresentation())
