@@ -115,6 +115,10 @@ class Outcome[Row: Model]:
         """Return `is_dated`, unless it depends on the row whether a future event waits for its day."""
         return self.is_dated
 
+    def spares_later_row(self, row: Row, change: Change) -> bool:
+        """Return whether a planned event, on its day, leaves alone a row added after its entry."""
+        return False
+
     def get_label(self, row: Row, change: Change) -> str:
         return self.label
 

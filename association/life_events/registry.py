@@ -41,7 +41,10 @@ class EventType:
         return self.permission
 
     def get_changes(self, event: LifeEvent) -> list[Change]:
-        """Return what the event means for each record. It reads the event alone, so that it never varies."""
+        """Return what the event means for each record. Steps store their rank, so the list never varies.
+
+        The `left_ids` of a move do, since they follow the other posts that the person has on its day.
+        """
         change = Change(
             self.kind,
             event.record,

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from django.db import transaction
 from django.utils import timezone
 
-from association.involvements.events import Outcome
+from association.involvements.events import MOVES, PERSON_EVENTS, Outcome
 from association.life_events.journal import watch_rows
 from association.life_events.models import LifeEvent, Step
 from association.life_events.plans import Item, get_reading, plan_event
@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
 
 STALE_PLAN_MESSAGE = "La liste a changé depuis que vous l’avez ouverte : relisez-la avant de confirmer."
+CRASH_MESSAGE = "Une erreur imprévue l’a interrompu. Prévenez la personne qui administre le site."
 
 
 @dataclass(frozen=True)
@@ -95,14 +96,24 @@ def get_tasks(event: LifeEvent, user: User | None) -> list[Work]:
 
 
 def apply_due_events() -> None:
-    """Complete the planned events whose day has come, and drop the tasks that need no decision any more."""
-    for event in LifeEvent.objects.filter(state=LifeEvent.State.PLANNED, on__lte=today()).reverse():
+    """Complete the planned events whose day has come, and drop the tasks that need no decision any more.
+
+    An event that fails does not stop the others. The first unexpected error is raised at the end.
+    """
+    failures = []
+    planned = LifeEvent.objects.filter(state=LifeEvent.State.PLANNED)
+    for event in planned.filter(on__lte=today()).reverse():
         try:
             _complete(event)
         except BusinessRuleError as error:
-            LifeEvent.objects.filter(pk=event.pk).update(refusal=str(error))
+            planned.filter(pk=event.pk).update(refusal=str(error))
+        except Exception as failure:  # noqa: BLE001 (raised below)
+            planned.filter(pk=event.pk).update(refusal=CRASH_MESSAGE)
+            failures.append(failure)
     for event in LifeEvent.objects.filter(steps__state=Step.State.TO_DECIDE).distinct():
         drop_settled_tasks(event)
+    if failures:
+        raise failures[0]
 
 
 def drop_settled_tasks(event: LifeEvent) -> None:
@@ -117,6 +128,8 @@ def _complete(event: LifeEvent) -> None:
     event = lock_event(event)
     if event.state != LifeEvent.State.PLANNED:
         return
+    if event.kind in PERSON_EVENTS and event.record.has_departed(event.on):
+        raise BusinessRuleError(event.record.departure_message)
     event.state = LifeEvent.State.DONE
     event.refusal = ""
     event.save(update_fields=["state", "refusal"])
@@ -125,6 +138,8 @@ def _complete(event: LifeEvent) -> None:
     work = []
     for item in plan_event(event, user):
         step = steps.pop(item.key, None) or _build_step(event, item)
+        if step.pk is None and _is_spared_on_the_day(event, item):
+            continue
         is_outdated = step.state == Step.State.WAITING and not _is_ready(step, item)
         if step.pk is None or is_outdated:
             _choose(step, item, None, user)
@@ -133,6 +148,19 @@ def _complete(event: LifeEvent) -> None:
     event.steps.filter(state=Step.State.WAITING, pk__in=[step.pk for step in steps.values()]).delete()
     audit.record(event, "life_events.apply")
     _carry_out(work, user, may_leave_tasks=True)
+
+
+def _is_spared_on_the_day(event: LifeEvent, item: Item) -> bool:
+    """Return whether a planned event leaves alone a row that it did not list when it was entered.
+
+    Of two posts that end on one day with one employer, only the one entered last listed what depends on them.
+    """
+    if item.usual.spares_later_row(item.row, item.change):
+        return True
+    same_day = LifeEvent.objects.filter(kind__in=MOVES, person=event.person_id, on=event.on)
+    moves = same_day.exclude(state=LifeEvent.State.CANCELLED)
+    decided = Step.objects.filter(event__in=moves, involvement=item.involvement_code, row_id=item.row.pk)
+    return item.change.kind in MOVES and item.involvement is not None and decided.exists()
 
 
 def lock_record(event: LifeEvent) -> None:

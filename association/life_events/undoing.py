@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from django.utils import timezone
 
-from association.involvements.events import Change, Outcome, Undoing
+from association.involvements.events import MOVES, Change, Outcome, Undoing
 from association.involvements.registry import get_all_involvements
 from association.life_events import services
 from association.life_events.journal import restore_rows
@@ -97,6 +97,8 @@ def check_can_undo(step: Step, change: Change, user: User | None) -> tuple[Outco
         raise BusinessRuleError(ERASED_MESSAGE)
     if step.involvement and step.journal and not is_allowed(outcome, user):
         raise BusinessRuleError(NOT_ALLOWED_MESSAGE)
+    if step.involvement and step.journal and change.kind in MOVES:
+        change.record.check_not_departed()  # The departure did not find this row, and so did not end it.
     undoing = Undoing(
         row=row,
         change=replace(change, successor=step.successor or change.successor),

@@ -24,6 +24,9 @@ def get_move(
 ) -> Change:
     """Return the change of an EMPLOYER or a POST_END, which is the same before and after it is applied.
 
+    Its `left_ids` are read from the person's other posts as they now stand, so that access to an employer
+    ends with the last of them, in whatever order their ends were entered.
+
     Args:
         former: The organisation whose posts the person leaves, with those of its sites. They may have none.
         details: The "function" and "service" of the new post, or the key of the only "post" that ends.

@@ -60,6 +60,10 @@ class LeavePost(EndPost):
     def is_possible(self, row: Affiliation, change: Change) -> bool:
         return is_left(row, change)
 
+    def spares_later_row(self, row: Affiliation, change: Change) -> bool:
+        """A post that was added for after the move is a return, or a few hours kept there."""
+        return row.start_on >= change.on
+
 
 class TransferPost(Outcome[Affiliation]):
     """The posts at a site of the absorbed organisation follow that site, and are left alone."""

@@ -3,6 +3,7 @@ from datetime import timedelta
 import pytest
 
 from association.life_events.models import LifeEvent, Step
+from association.life_events.registry import get_event_type
 from association.life_events.services import Choice, apply_due_events, decide, get_tasks, record_event
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -113,3 +114,16 @@ def test_planned_event_writes_its_dates_at_once_and_the_rest_on_its_day(simple_e
     assert (item.row, step.refusal) == (refused, "Refusé.")
     assert effects.actions == ["life_events.apply"]
     assert effects.emails == [("people.message", "chef@exemple.invalid")]
+
+
+def test_event_that_crashes_on_its_day_holds_up_no_other(simple_event, person, monkeypatch):
+    other = PersonFactory(phone=PHONE)
+    crashing, _ = (enter_event(simple_event, who, on=today() + timedelta(days=1)) for who in (person, other))
+    [action] = get_event_type(simple_event).actions
+    apply = action.apply
+    monkeypatch.setattr(action, "apply", lambda row, *args: 1 / 0 if row == person else apply(row, *args))
+    advance_clock(timedelta(days=1))
+    with pytest.raises(ZeroDivisionError):
+        apply_due_events()
+    assert (reload(person).phone, reload(other).phone) == (PHONE, "")
+    assert "erreur imprévue" in reload(crashing).refusal
