@@ -179,6 +179,8 @@ def _change_college(
 ) -> None:
     if row.college_since is None:
         result.errors.append("Le collège change : indiquez « Collège depuis le ».")
+    elif any(event.kind == EventKind.REFUSAL for event in result.events):
+        result.errors.append("Une candidature refusée ne change pas de collège : videz ces colonnes.")
     elif current and row.college_since <= current.start_on:
         day = _format_date(current.start_on)
         result.errors.append(f"Le collège actuel court depuis le {day} : choisissez une date ultérieure.")
