@@ -39,8 +39,8 @@ def record_resignation(
     """
     check_letter_dates(received_on, letter_date, on)
     membership = memberships.resign(membership=membership, on=on, reason=reason, user=user)
-    # A corrected resignation finds the scan that `forget_resignation()` kept. Another letter replaces it.
-    Resignation.objects.filter(membership=membership).exclude(received_on=received_on).delete()
+    # A corrected resignation finds the scan that `forget_resignation()` kept. A letter received since is new.
+    Resignation.objects.filter(membership=membership, created_at__date__lt=received_on).delete()
     values = {
         "letter_date": letter_date,
         "received_on": received_on,

@@ -39,6 +39,7 @@ def test_letter_is_attached_to_a_resignation_and_outlasts_its_correction(backoff
     assert url in get_html(backoffice_client.get(member.get_backoffice_url()))
     letter = SimpleUploadedFile("lettre.pdf", b"%PDF-1.4 lettre")
     assert backoffice_client.post(url, {"letter": letter}).status_code == 302
+    details = details | {"received_on": ago(2).isoformat()}
     corrected = build_event(EventKind.LEAVING, member.organisation, on=ago(-60), details=details)
     correct_event(event=event, corrected=lambda: corrected, user=None)
     scan = backoffice_client.get(

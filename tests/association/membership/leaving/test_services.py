@@ -1,12 +1,16 @@
 """Tests of the service that records a resignation."""
 
+from datetime import timedelta
+
 import pytest
 from django.core.files.base import ContentFile
 
+from association.membership.leaving.models import Resignation
 from association.membership.leaving.services import attach_letter, record_resignation
 from cms.core.errors import BusinessRuleError
 from tests.association.finance.rows import ago
 from tests.association.membership.rows import create_membership, reload
+from tests.clock import advance_clock
 from tests.effects import record_effects
 
 pytestmark = pytest.mark.django_db
@@ -39,3 +43,11 @@ def test_dates_follow_that_of_the_letter_if_it_is_known():
                 membership=member, letter_date=ago(3), received_on=ago(received), on=ago(effective)
             )
     assert record_resignation(membership=member, received_on=ago(0), on=ago(9)).ended_on == ago(9)
+
+
+def test_letter_of_a_withdrawn_resignation_is_not_shown_as_that_of_a_later_one():
+    member = create_membership()
+    Resignation.objects.create(membership=member, received_on=ago(0), effective_on=ago(0), letter="a.pdf")
+    advance_clock(timedelta(days=1))
+    record_resignation(membership=member, received_on=ago(0), on=ago(0))
+    assert not Resignation.objects.get().letter
