@@ -15,7 +15,6 @@ from association.life_events.plans import is_allowed
 from association.life_events.undoing import NOT_ALLOWED_MESSAGE
 from association.organisations.outcomes import is_address_lost
 from association.people.models import User
-from cms.core.dated import ends_after_q, today
 from cms.core.errors import BusinessRuleError
 
 
@@ -25,10 +24,7 @@ class KeepOwed(Keep):
     def get_details(self, row: Invoice, change: Change) -> list[str]:
         if change.kind != EventKind.ABSORPTION:
             return []
-        # Only the merger of a membership names a successor to an account (successors.py).
-        if change.record.memberships.filter(ends_after_q(max(change.on, today()), "ended_on")).exists():
-            return ["L’organisation absorbante la voit, et en reçoit les relances."]
-        return ["Pour relancer l’organisation absorbante, donnez son adresse dans « Renvoyer par e-mail »."]
+        return ["L’organisation absorbante la voit, et en reçoit les relances."]
 
 
 class WriteOffInvoice(Outcome[Invoice]):

@@ -1,30 +1,47 @@
-"""Who answers for the account of a member that was absorbed. Its invoices and payments stay in its name."""
+"""Who answers for the account of a body that was absorbed. Its invoices and payments stay in its name."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 from typing import Any
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
+from association.involvements.events import EventKind
+from association.life_events.models import LifeEvent
 from association.organisations.models import Organisation
 from cms.core.dated import today
 
 
 def get_successors() -> dict[Organisation, Organisation]:
-    """Return the legal successor of each absorbed member, through any later merger, in one query.
+    """Return the legal successor of each absorbed body, through any later merger, in at most two queries.
 
     A body that has been admitted again since answers for itself.
     """
+    successors: dict[int, int] = {}
+    for absorbed, into, _ in _get_mergers():
+        into = successors.get(into, into)
+        successors |= {body: into for body, former in successors.items() if former == absorbed}
+        successors[absorbed] = into
+    bodies = Organisation.objects.in_bulk({*successors, *successors.values()})
+    return {bodies[body]: bodies[into] for body, into in successors.items() if body != into}
+
+
+def _get_mergers() -> QuerySet:
+    """Return (absorbed id, absorber id, date), oldest first.
+
+    A body that was no member has only its life event, and an old merger only its membership.
+    """
     model: Any = Organisation._meta.get_field("memberships").related_model
-    later = model.objects.filter(organisation=OuterRef("organisation"), active_from__gte=OuterRef("ended_on"))
-    mergers = model.objects.filter(~Exists(later), merged_into__isnull=False, ended_on__lte=today())
-    successors: dict[Organisation, Organisation] = {}
-    for merger in mergers.select_related("organisation", "merged_into").order_by("ended_on", "pk"):
-        into = successors.get(merger.merged_into, merger.merged_into)
-        successors |= {body: into for body, former in successors.items() if former == merger.organisation}
-        successors[merger.organisation] = into
-    return {body: successor for body, successor in successors.items() if body != successor}
+
+    def select(rows: QuerySet, into: str, on: str) -> QuerySet:
+        later = model.objects.filter(organisation=OuterRef("organisation"), active_from__gte=OuterRef(on))
+        is_past = Q((f"{into}__isnull", False), (f"{on}__lte", today()))
+        return rows.filter(is_past, ~Exists(later)).order_by().values_list("organisation", into, on)
+
+    events = LifeEvent.objects.filter(kind=EventKind.ABSORPTION).exclude(state=LifeEvent.State.CANCELLED)
+    mergers = select(model.objects.all(), "merged_into", "ended_on")
+    return mergers.union(select(events, "new_organisation", "on")).order_by("ended_on", "organisation")
 
 
 def get_absorbed(organisations: Iterable[Organisation]) -> list[Organisation]:

@@ -20,7 +20,10 @@ from cms.privacy.table_policies import Erasure, declare_table
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
-RETENTION = "Douze mois après la date d’effet ; pour un décès ou un départ, aussi longtemps que la fiche"
+RETENTION = (
+    "Douze mois après la date d’effet ; pour un décès, un départ ou une absorption, aussi longtemps que la "
+    "fiche"
+)
 STEP_TEXTS = ("journal", "result", "refusal")
 
 
@@ -92,11 +95,15 @@ def describe_own_event(event: LifeEvent) -> str:
 
 
 def find_expired_events(cutoff: datetime) -> QuerySet[LifeEvent]:
-    """Return the events that are over. Cancelling a departure is the only way back from it, so it stays."""
+    """Return the events that are over.
+
+    A departure stays, because cancelling it is the only way back. So does an absorption, which names who
+    answers for the account of the absorbed organisation.
+    """
     is_done = Q(state=LifeEvent.State.DONE, on__lt=cutoff.date(), created_at__lt=cutoff)
     is_cancelled = Q(state=LifeEvent.State.CANCELLED, cancelled_at__lt=cutoff)
-    is_in_force = Q(state=LifeEvent.State.DONE, kind__in=DEPARTURES, person__departed_on__isnull=False)
-    events = LifeEvent.objects.filter(is_done | is_cancelled).exclude(is_in_force)
+    is_in_force = Q(kind__in=DEPARTURES, person__departed_on__isnull=False) | Q(kind=EventKind.ABSORPTION)
+    events = LifeEvent.objects.filter((is_done & ~is_in_force) | is_cancelled)
     return events.exclude(steps__state=Step.State.TO_DECIDE)
 
 

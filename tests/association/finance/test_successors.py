@@ -1,13 +1,19 @@
 """Tests of what the successor of an absorbed member sees and receives of that member's account."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from association.finance.customer_accounts import Account
 from association.finance.links import InvoiceLink
 from association.finance.models import Invoice, Payment
 from association.finance.services.reminders import prepare_reminders, send_reminders
 from association.finance.successors import get_successors
+from association.involvements.events import EventKind
+from association.life_events.personal_data import find_expired_events
+from association.life_events.undoing import cancel_event
 from association.membership.models import Membership
 from association.people.organisation_links import OrganisationLink
 from cms.backoffice.roles import Role
@@ -15,6 +21,7 @@ from cms.core.french import euros
 from tests import factories
 from tests.association.finance.factories import reload_invoice, set_finance_settings
 from tests.association.finance.rows import ago, create_invoice, create_payment
+from tests.association.life_events.helpers import enter_event
 from tests.association.membership.rows import create_contact, create_membership, create_term
 from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
@@ -61,6 +68,16 @@ def test_successor_is_the_last_absorber_from_the_day_of_the_merger(hospital, cli
     assert get_successors() == {clinic: group, hospital: group}
     create_membership(organisation=clinic, since=ago(1))
     assert get_successors() == {hospital: group}
+
+
+def test_organisation_that_is_no_member_has_a_successor_for_as_long_as_its_absorption_stands(hospital):
+    centre = factories.OrganisationFactory()
+    event = enter_event(EventKind.ABSORPTION, centre, new_organisation=hospital)
+    assert get_successors()[centre] == hospital
+    assert not find_expired_events(timezone.now() + timedelta(days=2))
+    cancel_event(event=event, user=None)
+    enter_event(EventKind.ABSORPTION, centre, new_organisation=hospital, on=ago(-1))
+    assert centre not in get_successors()
 
 
 def test_reminder_goes_to_the_successor_alone_and_its_link_opens(invoice):
