@@ -30,6 +30,7 @@ from association.merging.steps import (
     ServiceStep,
     move_all_rows,
 )
+from cms.core.dated import today
 from cms.core.french import format_start_date
 from cms.imports.attached_records import find_referencing_models
 
@@ -41,6 +42,10 @@ if TYPE_CHECKING:
 HISTORY_MODELS = (CollegePeriod, MembershipEvent)
 #: The key that is unique per membership: one signature per text, and one due per year.
 UNIQUE_KEY_GETTERS = {Signature: attrgetter("text_id"), Due: attrgetter("year")}
+PLANNED_CHANGE_MESSAGE = (
+    "L’adhésion qui disparaîtrait a un changement prévu : sa fin, ou un nouveau collège. Annulez-le depuis sa "
+    "fiche, fusionnez, puis signalez-le de nouveau s’il le faut."
+)
 
 
 def get_open_membership(organisation: Organisation) -> Membership | None:
@@ -83,6 +88,8 @@ def plan_memberships_merge(sides: MergeSides) -> list:
         other = second
     if survivor.status == Status.CANDIDATE and other.status != Status.CANDIDATE:
         return [MergeObstacle("Une candidature ne remplace pas une adhésion : gardez celle du membre.")]
+    if other.ended_on or other.college_periods.filter(start_on__gt=today()).exists():
+        return [MergeObstacle(PLANNED_CHANGE_MESSAGE)]
     steps: list = list(cancellations)
     cancelled = [step.row for step in cancellations]
     for relation in Membership._meta.related_objects:

@@ -60,7 +60,7 @@ class EndWithMembership(TermsOutcome):
     is_dated = False
 
     def change_terms(self, row: Representative, change: Change, user: User | None) -> None:
-        # Since the end was planned, a merge of duplicates may have left a membership that goes on.
+        # The organisation may have applied again by the time this is applied.
         if get_running_membership(row.organisation, change.on) is None:
             representatives.end_all(pk=row.pk, on=change.on, user=user)
 

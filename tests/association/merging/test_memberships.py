@@ -6,15 +6,19 @@ from decimal import Decimal
 import pytest
 
 from association.finance.customer_accounts import Account
+from association.involvements.events import EventKind
 from association.membership.dues.services.dues import call_due, cancel_duplicate_due, exempt_due
 from association.membership.models import Application, Due, Representative
 from association.membership.services.memberships import resign
 from association.merging.registry import get_mergeable
 from association.merging.services.plan import plan_merge
 from association.merging.services.undoing import undo
+from cms.backoffice.roles import Role, get_role_permissions
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.finance.factories import pay, set_finance_settings
+from tests.association.finance.rows import ago
+from tests.association.life_events.helpers import enter_event
 from tests.association.membership.application_helpers import create_confirmed_application, review_and_accept
 from tests.association.merging.test_services import absorb, create_two_organisations
 from tests.effects import record_effects
@@ -106,6 +110,24 @@ def test_payment_of_the_cancelled_call_settles_the_other():
     pay(dues[0].invoice)
     cancel_duplicate_due(due=dues[0], kept=dues[1])
     assert [row.state for row in Due.objects.with_balance().order_by("pk")] == ["credited", "paid"]
+
+
+def test_every_role_that_merges_may_issue_the_credit_notes_of_a_merge():
+    for permissions in map(get_role_permissions, Role):
+        if permissions & {"people.merge_person", "merging.merge_organisation"}:
+            assert permissions >= {"finance.manage_invoice", "membership.manage_due"}
+
+
+@pytest.mark.parametrize("kind", [EventKind.LEAVING, EventKind.COLLEGE])
+def test_membership_that_has_a_planned_change_is_not_dropped(kind):
+    """Its event would pass to the other, and end the seats and the dues of a member that stays."""
+    survivor, absorbed = create_two_organisations()
+    for organisation in (survivor, absorbed):
+        factories.create_member(organisation)
+    enter_event(kind, absorbed, on=ago(-30), details={"college": factories.CollegeFactory().pk})
+    with pytest.raises(BusinessRuleError, match="changement prévu"):
+        absorb(survivor, absorbed, membership="survivor")
+    absorb(survivor, absorbed, membership="absorbed")
 
 
 def test_ended_membership_moves_to_surviving_record():
