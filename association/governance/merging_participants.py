@@ -9,7 +9,8 @@ from itertools import chain
 from django.db.models import Q, QuerySet
 
 from association.governance.meetings.services.attendance import end_presence
-from association.governance.meetings.services.proxies import end_duplicate_proxy
+from association.governance.meetings.services.meeting_emails import get_meeting_recipients
+from association.governance.meetings.services.proxies import end_duplicate_proxy, notify_of_excess_proxy
 from association.governance.models import (
     Answer,
     Ballot,
@@ -131,11 +132,11 @@ def _move_given_proxies(
 
 def _move_held_proxies(
     survivor: Participant, absorbed: Participant, proxies: Sequence[Proxy]
-) -> list[ChangeStep | ConflictNotice]:
+) -> list[ChangeStep | ConflictNotice | ServiceStep]:
     """Move the proxies held. The latest ones above the limit become blank, for others to hold.
 
     Proxies counted at a meeting that is over are kept. If the rules forbid blank proxies, the excess ones are
-    kept too, but the rules no longer count them. In both cases of excess, the user is told who gave them.
+    kept too, but the rules no longer count them. In both cases, those who named this holder are told.
     """
     both = (survivor.pk, absorbed.pk)
     held = [row for row in proxies if row.holder_id in both and row.giver_id not in both]
@@ -144,7 +145,7 @@ def _move_held_proxies(
     active = [row for row in held if row.ended_at is None]
     excess = [] if _is_over(survivor) else active[cap:]
     blank = rules.takes_blank_proxies
-    steps = []
+    steps: list[ChangeStep | ConflictNotice | ServiceStep] = []
     for row in held:
         holder = None if blank and row in excess else survivor.pk
         if row.holder_id != holder:
@@ -154,6 +155,11 @@ def _move_held_proxies(
         outcome = "redeviennent en blanc" if blank else "ne comptent plus"
         message = f"des pouvoirs au-delà du nombre permis {outcome}, ceux {elide('de', givers)}."
         steps.append(ConflictNotice(f"« {survivor.meeting} » : {message}"))
+    for row in excess:
+        if not row.assigned_at:
+            told = [recipient.person for recipient in get_meeting_recipients(survivor.meeting, [row.giver])]
+            notify = partial(notify_of_excess_proxy, row.pk, survivor.pk)
+            steps.append(ServiceStep(row, "Perd son mandataire", notify, told=told, is_last=True))
     return steps
 
 

@@ -201,6 +201,8 @@ def test_merge_turns_proxies_over_the_limit_into_blank_proxies(meeting, roll):
     for giver, holder in zip(givers, (first, duplicate, first, duplicate), strict=False):
         proxies.give_proxy(giver=giver, holder=holder, via=LINK)
     merged(first, duplicate)
+    notices = Message.objects.filter(kind="governance.proxy_refused")
+    assert ["en blanc" in notice.text for notice in notices] == [True, True]
     active_proxies = Proxy.objects.filter(ended_at=None)
     assert active_proxies.filter(holder=first).count() == 2
     assert active_proxies.filter(holder=None).count() == 2

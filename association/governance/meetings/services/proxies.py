@@ -203,6 +203,14 @@ def end_duplicate_proxy(proxy: Proxy, user: User | None) -> None:
     log_meeting_action(proxy.giver.meeting, "governance.end_proxy", user, data=data)
 
 
+def notify_of_excess_proxy(pk: int, holder_id: int, user: User | None) -> None:
+    """Tell a giver that a merge has left their holder with too many proxies, so that they choose another."""
+    proxy = Proxy.objects.get(pk=pk)
+    holder = Participant.objects.get(pk=holder_id)
+    occasion = f"excess{timezone.now().timestamp()}"
+    notify_participant(proxy.giver, "proxy_refused", occasion, holder=holder, is_blank=not proxy.holder_id)
+
+
 def reinstate_proxy(meeting: Meeting, giver: Participant, *, ended_since: datetime) -> None:
     """Reactivate the proxy that was ended by an arrival recorded by mistake.
 
