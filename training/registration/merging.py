@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from functools import partial
+from itertools import permutations
 from typing import TYPE_CHECKING
 
 from association.finance.recipients import get_invoice_recipient
@@ -39,7 +41,24 @@ def merge_registrations(sides: MergeSides) -> list:
         if other and row.state not in State.withdrawn():
             duplicate, kept = sorted([row, other], key=_get_rank)
             steps.append(_plan_cancellation(duplicate, kept))
-    return [*steps, *move_all_rows(sides)]
+    return [*steps, *_iter_waivers(sides), *move_all_rows(sides)]
+
+
+def _iter_waivers(sides: MergeSides) -> Iterator[ServiceStep]:
+    """Yield what `lift_late_cancellation()` would have done, had the person come back under one record."""
+    for rows, others in permutations((sides.survivor_rows, sides.absorbed_rows)):
+        seats = {row.session_id: row for row in others if _is_own_firm_seat(row)}
+        for late in rows:
+            if late.is_cancelled_late and (kept := seats.get(late.session_id)):
+                notice = f"L’annulation tardive à « {late.session} » n’est plus due : une autre place l’est."
+                step = ServiceStep(late.fee, "N’est plus due", partial(_waive, late, kept), notice)
+                yield _add_credit_note(step, late, kept)
+
+
+def _is_own_firm_seat(registration: Registration) -> bool:
+    """Return whether a flat price is owed, for a seat that is neither a colleague's nor only held."""
+    is_firm = registration.holds_seat and registration.state != State.OFFERED and not registration.replaces_id
+    return is_firm and registration.has_flat_price and not registration.fee.card_deadline
 
 
 def _get_rank(registration: Registration) -> tuple:
@@ -64,32 +83,29 @@ def _plan_cancellation(duplicate: Registration, kept: Registration) -> ServiceSt
         f"Deux inscriptions à « {session} ». Celle {_describe(kept)} est conservée, et celle "
         f"{_describe(duplicate)} est annulée."
     ]
-    told = []
-    if not session.has_ended():
-        told.append(duplicate.participant.preferred_email)
-    invoice = duplicates.get_seat_invoice(duplicate)
-    if invoice:
-        sentences.append(f"Un avoir annule cette place sur la facture {invoice.number}.")
-        recipient = get_invoice_recipient(invoice)
-        told.append(recipient.address if recipient else None)
-        kept_invoice = duplicates.get_seat_invoice(kept)
-        is_carried = (
-            kept_invoice and kept_invoice.outstanding and duplicates.have_same_payer(invoice, kept_invoice)
-        )
-        if invoice.paid:
-            sentences.append(
-                "Son paiement règle l’autre." if is_carried else "Son paiement est à rembourser."
-            )
     if duplicate.holds_seat and not session.has_started():
         sentences.append("La place libérée est proposée à la liste d’attente, s’il y en a une.")
-    return ServiceStep(
-        duplicate,
-        "En double : annulée, avec un avoir" if invoice else "En double : annulée",
-        partial(_cancel, duplicate, kept),
-        notice=" ".join(sentences),
-        told=told,
-        credited_invoice=invoice,
-    )
+    told = [] if session.has_ended() else [duplicate.participant.preferred_email]
+    cancel = partial(_cancel, duplicate, kept)
+    step = ServiceStep(duplicate, "En double : annulée", cancel, " ".join(sentences), told)
+    return _add_credit_note(step, duplicate, kept)
+
+
+def _add_credit_note(step: ServiceStep, duplicate: Registration, kept: Registration) -> ServiceStep:
+    """Complete a step with what becomes of the invoice of the duplicate, if it has one."""
+    invoice = duplicates.get_seat_invoice(duplicate)
+    if invoice is None:
+        return step
+    step.label += ", avec un avoir"
+    step.credited_invoice = invoice
+    step.notice += f" Un avoir annule cette place sur la facture {invoice.number}."
+    if recipient := get_invoice_recipient(invoice):
+        step.told = [*step.told, recipient.address]
+    if invoice.paid:
+        other = duplicates.get_seat_invoice(kept)
+        is_carried = other and other.outstanding and duplicates.have_same_payer(invoice, other)
+        step.notice += " Son paiement règle l’autre." if is_carried else " Son paiement est à rembourser."
+    return step
 
 
 def _describe(registration: Registration) -> str:
@@ -105,6 +121,11 @@ def _cancel(duplicate: Registration, kept: Registration, user: User | None) -> S
     return ServiceResult({"registration": duplicate.pk, "state": duplicate.state})
 
 
+def _waive(late: Registration, kept: Registration, user: User | None) -> ServiceResult | None:
+    invoice = duplicates.waive_late_duplicate(registration=late, kept=kept, user=user)
+    return ServiceResult(undo_refusal=UNDO_REFUSAL.format(number=invoice.number)) if invoice else None
+
+
 def restore_registration(undo_data: dict, user: User | None) -> None:
     if registration := Registration.objects.filter(pk=undo_data["registration"]).first():
         duplicates.restore_duplicate(registration=registration, state=undo_data["state"], user=user)
@@ -117,7 +138,7 @@ registry.register_relations(
         "registration.Registration",
         "person",
         merge_registrations,
-        related=("session__course", "person"),
+        related=("session__course", "person", "fee"),
         undo_service=restore_registration,
         **labels,
     ),

@@ -44,7 +44,6 @@ class RegistrationTransition(TextChoices):
     ATTEND = "attend", "Présence constatée"
     MISS = "miss", "Absence constatée"
     MERGE = "merge", "Inscription en double annulée"
-    UNMERGE = "unmerge", "Inscription rétablie après une fusion"
 
 
 #: {transition: (source states, possible target states)}. Where there are two targets, the service chooses.
@@ -57,13 +56,15 @@ REGISTRATION_TRANSITIONS = {
     RegistrationTransition.PLACE: (frozenset({State.WAITING, State.OFFERED}), frozenset({State.CONFIRMED})),
     RegistrationTransition.CANCEL: (State.upcoming(), frozenset({State.CANCELLED})),
     RegistrationTransition.REPLACE: (frozenset({State.CONFIRMED}), frozenset({State.CANCELLED})),
-    RegistrationTransition.REINSTATE: (frozenset({State.CANCELLED}), State.upcoming() - {State.OFFERED}),
+    RegistrationTransition.REINSTATE: (
+        frozenset({State.CANCELLED}),
+        frozenset(State) - State.withdrawn() - {State.OFFERED},
+    ),
     # These two follow from the attendance marks once the session is over. A correction switches between them.
     RegistrationTransition.ATTEND: (frozenset({State.CONFIRMED, State.ABSENT}), frozenset({State.ATTENDED})),
     RegistrationTransition.MISS: (frozenset({State.CONFIRMED, State.ATTENDED}), frozenset({State.ABSENT})),
-    # These two follow from the merge of two people, and from its undoing.
+    # This one follows from the merge of two people.
     RegistrationTransition.MERGE: (frozenset(State) - State.withdrawn(), frozenset({State.CANCELLED})),
-    RegistrationTransition.UNMERGE: (frozenset({State.CANCELLED}), frozenset(State) - State.withdrawn()),
 }
 
 

@@ -1,4 +1,4 @@
-"""Giving a person back the registration that a mistaken event of their life has ended."""
+"""Giving a person back the registration that a mistaken event of their life, or merge, has ended."""
 
 from __future__ import annotations
 
@@ -58,16 +58,28 @@ def reinstate(
         BusinessRuleError: See `check_can_reinstate()`. Or one of its options is now full.
     """
     registration = lock_and_reload(registration)
-    session = registration.session
     check_can_reinstate(registration, state)
+    options = list(registration.options.all())
+    check_places_left(registration.session, options, "inscrivez de nouveau la personne")
+    return put_back(registration, state, seat, user)
+
+
+def put_back(registration: Registration, state: str, seat: int | None, user: User | None) -> Registration:
+    """Do what `reinstate()` does, once the caller has locked the session and made its own checks."""
+    session = registration.session
     target = State.WAITING if state == State.OFFERED else State(state)
-    check_places_left(session, list(registration.options.all()), "inscrivez de nouveau la personne")
-    if target != State.CONFIRMED:
+    if target not in State.holding():
         seat = None
     elif seat is None or session.registrations.filter(seat=seat).exists():
         seat = seats.get_next_seat(session)
     apply_transition(
-        registration, RegistrationTransition.REINSTATE, target, user=user, seat=seat, cancellation_reason=""
+        registration,
+        RegistrationTransition.REINSTATE,
+        target,
+        user=user,
+        seat=seat,
+        cancellation_reason="",
+        notify=not session.has_ended(),
     )
     waiting_list.update(session, user=user)
     return registration

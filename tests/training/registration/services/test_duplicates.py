@@ -13,7 +13,16 @@ from tests import factories
 from tests.association.finance.factories import pay, reload_invoice
 from tests.association.merging.services.helpers import absorb
 from tests.effects import record_effects
-from tests.training.rows import HERSELF, create_seat, issue_for, list_credits, mark, reload, update
+from tests.training.rows import (
+    HERSELF,
+    create_seat,
+    issue_for,
+    list_credits,
+    mark,
+    reload,
+    update,
+    update_fee,
+)
 
 
 def preview(first, second):
@@ -86,5 +95,25 @@ def test_undo_gives_back_a_seat_that_was_not_invoiced_if_it_is_still_free(event,
 
     assert list_states(*seats) == ["confirmed", state]
     assert reload(seats[1]).person == seats[1].person
-    assert "registration.unmerge" in effects.actions
+    assert "registration.reinstate" in effects.actions
     assert (f"registration.{state}", seats[1].person.preferred_email) in effects.emails
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_late_cancellation_is_credited_and_its_payment_settles_the_seat_of_the_other_record(seats, step):
+    invoices = [issue_for(seat) for seat in seats]
+    pay(invoices[0])
+    late = update_fee(update(seats[0], state="cancelled", seat=None), is_cancelled_late=True)
+
+    absorb(*[seat.person for seat in seats[::step]])
+
+    assert [reload_invoice(invoice).state for invoice in invoices] == ["credited", "paid"]
+    assert not reload(late).is_cancelled_late
+
+
+def test_late_cancellation_that_was_not_invoiced_is_owed_again_after_an_undo(seats):
+    late = update_fee(update(seats[0], state="cancelled", seat=None), is_cancelled_late=True)
+    merge = absorb(seats[1].person, seats[0].person)
+    assert not reload(late).is_cancelled_late
+    undo(merge=merge, user=None)
+    assert reload(late).is_cancelled_late
