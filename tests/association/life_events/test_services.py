@@ -59,7 +59,7 @@ def test_row_that_the_user_was_not_shown_refuses_the_event(simple_event, person)
 def test_outcome_is_chosen_only_with_its_permission_and_its_successor(simple_event, person):
     post = create_affiliation(person)
     successor = PersonFactory()
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="La liste a changé"):
         enter_event(simple_event, person, user=UserFactory(), choose={"post": Choice("pass", successor)})
     manager = UserFactory(is_superuser=True)
     with pytest.raises(BusinessRuleError, match="à qui"):
@@ -75,14 +75,14 @@ def test_what_the_user_may_not_decide_is_a_task_that_a_colleague_decides_once(si
     assert step.permission == "people.merge_person"
     successor = PersonFactory()
     decision = {"event": event, "choices": {item.key: Choice("pass", successor)}}
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="La liste a changé"):
         decide(**decision, user=UserFactory())
     manager = UserFactory(is_superuser=True)
     with record_effects() as effects:
         decide(**decision, user=manager)
     assert reload(post).person == successor
     assert (effects.actions, effects.emails) == (["life_events.decide"], [])
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="La liste a changé"):
         decide(**decision, user=manager)
 
 
