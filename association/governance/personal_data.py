@@ -102,7 +102,7 @@ declare_table(
     export_columns={
         "Siège": "seat",
         "Qualité": "kind",
-        "Organisation": "organisation",
+        "Organisation": lambda row: row.represented,
         "À partir du": "start_on",
         "Jusqu’au": lambda row: row.last_day,
         "Année du renouvellement": "renewal_year",
@@ -110,7 +110,7 @@ declare_table(
         "Décision": "decision",
         "Motif de fin": "end_reason",
     },
-    related=("seat__body",),
+    related=("seat__body", "organisation"),
     erase=erase_mandates,
 )
 declare_table(

@@ -63,7 +63,12 @@ class MandateViewSet(RecordViewSet):
     inspect_view_class = MandateInspectView
     write_view_class = WriteToMandatesView
     filterset_class = MandateFilterSet
-    search_fields = ("person__search_text", "organisation__search_text", "seat__label")
+    search_fields = (
+        "person__search_text",
+        "organisation__search_text",
+        "board_mandate__organisation__search_text",
+        "seat__label",
+    )
     ordering = ("seat__body__order", "person__search_text", "-start_on", "pk")
     transitions = MANDATE_ACTION_VIEWS
     form_fields = []

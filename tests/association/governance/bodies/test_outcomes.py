@@ -1,6 +1,6 @@
 """A seat after an event or a change of its mandate: the office, the rolls and the préfecture follow."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from importlib import import_module
 
 import pytest
@@ -15,7 +15,9 @@ from association.governance.models import Body, Mandate
 from association.governance.prefecture.changes import get_pending_changes, summarise_changes
 from association.governance.prefecture.services import record_declaration
 from association.governance.votes.services import usual_votes
+from association.governance.year_facts import get_seat_facts
 from association.involvements.events import EventKind
+from association.involvements.year import Year
 from association.life_events.models import Step
 from association.life_events.plans import plan_event
 from association.life_events.services import Choice, apply_due_events, record_event
@@ -340,3 +342,32 @@ def test_a_seat_follows_an_absorption_and_ends_with_the_place_in_its_college(sea
     assert [row.represented for row in Mandate.objects.active().with_represented()] == expected
     assert cancel_event(event=event, user=user) == []
     assert get_rows() == before
+
+
+def test_an_office_is_found_under_the_organisation_of_its_board_seat(secretary_client, seat, office):
+    response = secretary_client.get(reverse("mandate:index"), {"q": "albi"})
+    assert set(response.context["object_list"]) == {seat, office}
+
+
+def test_a_yearly_statement_gives_each_member_its_part_of_an_office(bodies, seat, office, brive):
+    number = today().year - 1
+    mandates.move(row=seat, organisation=brive, on=date(number, 10, 1))
+    members = (seat.organisation_id, brive.pk)
+
+    facts = get_seat_facts(Year(number, members, {key: [key] for key in members}), Mandate.objects.all())
+
+    cells = [facts[key].rows.get(bodies["executive"].name, {}).get("Mandats", [""]) for key in members]
+    assert [flatten(cell).partition("(")[2] for (cell,) in cells] == [
+        "trésorerie, jusqu’au 30 septembre)",
+        "trésorerie, depuis le 1er octobre)",
+    ]
+
+
+def test_an_end_that_is_undone_and_entered_again_is_told_again(seat, user):
+    clinic = create_member(create_college("Cliniques"), "Dax")
+    cancel_event(event=move(seat, clinic, user=user), user=user)
+
+    with record_effects() as effects:
+        move(seat, clinic, user=user)
+
+    assert set(emails(mandate_ended="Petit")) <= set(effects.emails)
