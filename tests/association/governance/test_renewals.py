@@ -9,6 +9,7 @@ from association.governance.bodies.seat_status import get_seat_states
 from association.governance.bodies.services.seats import convert_terms, create_offices
 from association.governance.meetings.minutes_wording import describe_opening
 from association.governance.meetings.services import attendance
+from association.governance.meetings.services.approvals import get_approver
 from association.governance.meetings.services.board_after_assembly import call_board_after_assembly
 from association.governance.meetings.services.convocation import get_convocation_problems
 from association.governance.models import Body, ItemKind, Mandate, Meeting, Presence, Resolution, Seat
@@ -19,6 +20,7 @@ from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.governance.factories import (
     BEGUN,
+    appoint_chair,
     create_draft_meeting,
     create_mandate,
     create_seat,
@@ -136,3 +138,27 @@ def test_new_board_meets_at_once_with_those_who_stayed(assembly):
         seat.label for seat in Resolution.objects.get(item__meeting=meeting).seats.all()
     ] == Seat.Office.labels
     assert "sans convocation écrite" in describe_opening(meeting)
+
+
+def test_officer_who_loses_another_election_of_the_same_proclamation_leaves_office(assembly):
+    outgoing, other = seat_somebody("A"), seat_somebody("B")
+    office = create_mandate(create_offices(body=get_body("executive"), start_on=BEGUN)[0], outgoing.person)
+    first, second = (
+        resolutions.prepare_election(item=assembly.current_item, seats=[row.seat])
+        for row in (outgoing, other)
+    )
+    for election in (first, second):
+        election.candidates.create(person=factories.create_person(), elected=True)
+    second.candidates.create(person=outgoing.person)
+    elections.proclaim_together(resolutions=[first, second])
+    assert office not in Mandate.objects.active()
+
+
+def test_president_who_is_not_re_elected_still_signs_the_minutes(assembly):
+    chair = get_participant(assembly, "Hôpitaux 1").person
+    outgoing = seat_somebody("A", person=chair)
+    create_mandate(create_offices(body=get_body("executive"), start_on=BEGUN)[0], chair)
+    appoint_chair(assembly, "Hôpitaux 1")
+    elect(assembly, [outgoing.seat], factories.create_person())
+    assert get_approver(end_meeting(assembly), "minutes") == chair
+    assert call_board_after_assembly(assembly=assembly).state == "convened"

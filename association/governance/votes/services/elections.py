@@ -30,6 +30,7 @@ def proclaim(
     resolution: Resolution,
     chosen_seats: Mapping[int, int] | None = None,
     term_ends: Mapping[int, date | None] | None = None,
+    together: Sequence[Resolution] = (),
     user: User | None = None,
 ) -> list[Mandate]:
     """Give the winners their seats from the day of the meeting, and return the new mandates.
@@ -44,6 +45,7 @@ def proclaim(
         chosen_seats: By seat ID, the ID of the winner who takes it whatever their votes.
         term_ends: By candidate ID, the exclusive end of a term that ends on a fixed date. The other terms are
             those of the seats.
+        together: The elections that are proclaimed with it, whose losers can no longer win a seat.
 
     Raises:
         BusinessRuleError: A ballot is in progress, the election is over, a tie is unbroken, nobody is
@@ -66,7 +68,7 @@ def proclaim(
     if any(end.end_on and end.end_on <= day for end in ends.values()):
         raise BusinessRuleError("Un mandat ne peut pas se terminer avant le jour de l’élection.")
     decision = f"{meeting.body}, {format_long_date(meeting.starts_at)}"[:200]
-    spared = _get_other_board_candidate_ids(election)
+    spared = _get_other_board_candidate_ids(election, together)
     with notify_on_mandate_change(*election.seats.all()), mandates.offices_follow(user, spared=spared):
         new_mandates = _create_mandates(election, assignments, day, ends, decision, user)
         _end_outgoing_terms(election, day, user)
@@ -91,12 +93,16 @@ def proclaim_together(
     new_mandates = []
     for resolution in resolutions:
         new_mandates += proclaim(
-            resolution=resolution, chosen_seats=chosen_seats, term_ends=term_ends, user=user
+            resolution=resolution,
+            chosen_seats=chosen_seats,
+            term_ends=term_ends,
+            together=resolutions,
+            user=user,
         )
     return new_mandates
 
 
-def _get_other_board_candidate_ids(election: Resolution) -> set[int]:
+def _get_other_board_candidate_ids(election: Resolution, together: Sequence[Resolution]) -> set[int]:
     """Return the IDs of those who may still win a board seat in another election of the same meeting."""
     candidates = Candidate.objects.exclude(resolution=election).filter(
         withdrawn=False,
@@ -104,7 +110,7 @@ def _get_other_board_candidate_ids(election: Resolution) -> set[int]:
         resolution__state=Resolution.State.PREPARED,
         resolution__seats__body__kind=Body.Kind.BOARD,
     )
-    return set(candidates.values_list("person", flat=True))
+    return set(candidates.exclude(resolution__in=together, elected=False).values_list("person", flat=True))
 
 
 def get_offices_left(
