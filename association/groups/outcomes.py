@@ -104,10 +104,14 @@ class KeepOwnRole(RoleOutcome):
 
 
 class TransferRole(RoleOutcome):
-    """The role goes on for the new organisation or, without one, in the person's own name."""
+    """The role goes on for the new organisation or, without one, in the person's own name.
+
+    It waits for the day: a second row written in advance would bring back somebody who leaves meanwhile.
+    """
 
     code = "transfer"
     label = "Continue en son nom propre"
+    is_dated = False
 
     def is_possible(self, row: GroupRole, change: Change) -> bool:
         return row.organisation_id is not None and super().is_possible(row, change)

@@ -1,17 +1,21 @@
 """What the events of life do to roles, invitations and actions."""
 
+from datetime import timedelta
+
 import pytest
 
 from association.groups.models import Action, GroupRole, Invitee
 from association.groups.services import meetings
+from association.groups.services.roles import roles
 from association.involvements.events import EventKind
-from association.life_events.services import Choice
+from association.life_events.services import Choice, apply_due_events
 from association.life_events.undoing import cancel_event
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.groups.helpers import create_planned_meeting, in_days
 from tests.association.life_events.helpers import enter_event
+from tests.clock import advance_clock
 from tests.effects import record_effects
 
 
@@ -45,8 +49,10 @@ def test_role_follows_the_new_employer_from_that_day_without_an_email(workspace,
         event = enter_event(
             EventKind.EMPLOYER, workspace.marc, on=in_days(10), organisation=hospital, new_organisation=clinic
         )
+        advance_clock(timedelta(days=10))
+        apply_due_events()
 
-    split = [("member", hospital, in_days(10)), ("member", clinic, None)]
+    split = [("member", hospital, event.on), ("member", clinic, None)]
     assert get_terms(workspace.marc) == (split if names_employer else terms)
     assert list(employers.all()) == [hospital.pk, clinic.pk]
     assert effects.emails == []
@@ -131,3 +137,13 @@ def test_role_goes_on_for_the_absorber(workspace, user):
     ]
     assert cancel_event(event=event, user=user) == []
     assert get_terms(workspace.marc) == [("member", workspace.hospital, None)]
+
+
+def test_member_who_leaves_before_a_planned_move_does_not_come_back(workspace):
+    name_hospital(workspace)
+    employers = {"organisation": workspace.hospital, "new_organisation": factories.OrganisationFactory()}
+    enter_event(EventKind.EMPLOYER, workspace.marc, on=in_days(10), **employers)
+
+    roles.end(row=workspace.member, on=in_days(1))
+
+    assert not GroupRole.objects.active(in_days(10)).filter(person=workspace.marc).exists()
