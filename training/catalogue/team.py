@@ -32,12 +32,14 @@ DEFAULT_QUALIFICATIONS = "Titres à préciser"
 
 
 @transaction.atomic
-def follow_team(*, course: Course, notify: bool = False, user: User | None = None) -> None:
+def follow_team(
+    *, course: Course, successor: Trainer | None = None, notify: bool = False, user: User | None = None
+) -> None:
     """Bring all that names the speakers of a saved course in line with its team.
 
-    If one speaker leaves as one joins, the newcomer takes their half-days and their rows of the programme.
-
     Args:
+        successor: Who takes the half-days and the rows of the programme of the speaker who leaves. A form
+            names none: somebody who joins as another leaves may well give another talk.
         notify: E-mail a change of programme to the registered people, if it is published at once.
     """
     sessions = _lock_coming_sessions(course)
@@ -47,10 +49,9 @@ def follow_team(*, course: Course, notify: bool = False, user: User | None = Non
     former = Trainer.objects.filter(pk__in=known_ids).select_related("person")
     leavers = [trainer for trainer in former if trainer not in team]
     newcomers = [trainer for trainer in team if known_ids and trainer.pk not in known_ids]
-    successor = newcomers[0] if len(leavers) == len(newcomers) == 1 else None
     if leavers or newcomers:
         _name_past_trainers(course, former)
-    if successor:
+    if successor and leavers:
         assignments = Assignment.objects.filter(sessionslot__in=_get_coming_slots(course), trainer=leavers[0])
         assignments.update(trainer=successor)
     for leaver in leavers:
@@ -131,6 +132,7 @@ def replace_speaker(
     own = rows.filter(trainer__person=person)
     if not own.exists():
         return
+    trainer = None
     if successor is None:
         own.delete()
     elif rows.filter(trainer__person=successor).exists():
@@ -138,9 +140,10 @@ def replace_speaker(
             f"{successor} intervient déjà dans « {course} » : choisissez « Se retire du programme »."
         )
     else:
-        own.update(trainer=_get_or_create_trainer(successor))
+        trainer = _get_or_create_trainer(successor)
+        own.update(trainer=trainer)
     audit.record(course, "catalogue.replace_speaker", user=user)
-    follow_team(course=course, user=user)
+    follow_team(course=course, successor=trainer, user=user)
 
 
 def _get_or_create_trainer(person: Person) -> Trainer:

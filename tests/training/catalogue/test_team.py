@@ -186,10 +186,10 @@ def test_form_of_the_event_replaces_a_speaker_on_its_public_page(client, site, s
     page = f"{site.catalogue.url}{session.course.slug}/"
     assert "Roux" in client.get(page).text
     response = client.post(url, read_form(client.get(url)) | {"speakers": [trainer.pk]})
-    assert response.status_code == 302
+    assert "Désormais sans intervenant : « Ouverture »" in client.get(response.url).text
     client.logout()
     text = client.get(page).text
     assert "Roux" not in text
-    assert text.count("Anne Brun") == 2
+    assert text.count("Anne Brun") == 1
     assert "Déclaration de liens d’intérêts attendue" in text
     assert "Les intervenants ont changé depuis la signature" in text

@@ -255,12 +255,24 @@ class EditEventView(EventFormView):
     def perform(self, data: dict[str, Any]) -> Course:
         asks_funding = self.asks_funding
         notify = data.get("notify", False)
+        staffed = self.get_titles(has_speaker=True)
         self.save_terms(self.object)  # First, because a change of speakers rewrites the workshops.
         course = publishing.update_course_with_session(notify=notify, **self.get_event_values())
         self.warn_of_rows_outside_hours(course)
+        if vacant := [f"« {title} »" for title in self.get_titles(has_speaker=False) if title in staffed]:
+            text = f"Désormais sans intervenant : {format_list(vacant)}. Complétez avec « Modifier »."
+            messages.warning(self.request, text)
         if asks_funding:
             self.publish(course, data)
         return course
+
+    def get_titles(self, *, has_speaker: bool) -> list[str]:
+        """Return the titles of the saved talks and workshops that name a speaker, or that name none."""
+        rows = [
+            *ProgrammeItem.objects.filter(course=self.object).values_list("title", "speakers"),
+            *Option.objects.filter(question__terms__course=self.object).values_list("label", "speakers"),
+        ]
+        return list(dict.fromkeys(title for title, speakers in rows if bool(speakers) == has_speaker))
 
 
 class DeclarationForm(forms.Form):
