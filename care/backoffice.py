@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from django.db.models import Q
@@ -9,6 +10,8 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.text import slugify
 
+from association.life_events.models import Step
+from care.entries.outcomes import VacateCoordination
 from care.entries.services import batches
 from care.gaps import DirectoryGaps
 from care.missing_sections import get_section_title
@@ -33,6 +36,8 @@ if TYPE_CHECKING:
 
 
 CHANGE_BOARD_PERMISSION = "care.change_tumorboard"
+#: A coordinator is optional, so the reminder ends by itself.
+VACANCY_REMINDER_PERIOD = timedelta(days=90)
 
 
 class GapsReport(reports.ReportView):
@@ -114,6 +119,23 @@ def missing_sections_panel() -> dashboard.DashboardPanel:
             lines.append((get_section_title(model.PAGE_MODEL), entry.get_backoffice_url()))
     first_url = lines[0][1] if lines else ""
     return dashboard.DashboardPanel("Annuaires validés, à mettre en ligne", len(lines), first_url, lines)
+
+
+@dashboard.register(permission=CHANGE_BOARD_PERMISSION)
+def vacant_coordinations_panel(user: User) -> dashboard.DashboardPanel:
+    """List the boards that a recent event of life has left without a coordinator."""
+    vacated = Step.objects.filter(
+        involvement="board",
+        outcome=VacateCoordination.code,
+        state=Step.State.DONE,
+        applied_at__date__gte=today() - VACANCY_REMINDER_PERIOD,
+    )
+    boards = TumorBoard.objects.running().filter(pk__in=vacated.values("row_id"), coordinator=None)
+    return dashboard.build_panel(
+        "RCP qui ont perdu leur coordonnateur",
+        boards.select_related("organisation"),
+        reverse("tumorboard:index"),
+    )
 
 
 @dashboard.register(permission="care.change_regionalneed")

@@ -5,6 +5,7 @@ import pytest
 from association.involvements.events import EventKind
 from association.life_events.services import Choice
 from association.life_events.undoing import cancel_event
+from care.backoffice import vacant_coordinations_panel
 from care.entries.services import batches
 from care.models import CentreAttachment, DirectoryContact, DirectorySettings, TrialSite, TumorBoard
 from cms.backoffice.roles import Role
@@ -42,8 +43,10 @@ def test_coordinator_who_leaves_loses_the_board_at_once_even_under_strict_settin
     event = enter_event(EventKind.POST_END, doctor, organisation=clinic)
 
     assert list(TumorBoard.objects.visible_to(doctor.user)) == [kept]
+    assert vacant_coordinations_panel(None).lines == [(str(left), left.get_backoffice_url())]
     assert cancel_event(event=event, user=None) == []
     assert care.reload_entry(left).coordinator == doctor
+    assert vacant_coordinations_panel(None).count == 0
 
 
 def test_board_of_a_dead_coordinator_passes_and_leaves_their_calendar(user):
