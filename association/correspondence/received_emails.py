@@ -35,6 +35,9 @@ NO_TEXT_NOTICE = "[Aucun texte n’a pu être lu : l’e-mail est vide, chiffr�
 TRUNCATION_NOTICE = "[Le texte est trop long : la suite est dans l’original.]"
 INCOMPLETE_NOTICE = "[Cet e-mail semble incomplet. Comparez-le à celui de votre messagerie.]"
 LOST_CHARACTERS_NOTICE = "[Certains caractères n’ont pas pu être lus : ouvrez l’original.]"
+UNKNOWN_CHARSET_NOTICE = "[Un texte est dans un jeu de caractères inconnu. Ouvrez l’original.]"
+#: Mail programs give these names to the larger character sets, whose « ’ » and « € » would be lost.
+CHARSET_SUPERSETS = {"iso-8859-1": "cp1252", "us-ascii": "utf-8"}
 #: MS-OXPROPS 2.1015, which python-oxmsg does not name, and the flag of an image that the HTML shows.
 PID_SENT_REPRESENTING_SMTP_ADDRESS = 0x5D02
 INLINE_IMAGE_FLAG = 4
@@ -120,18 +123,13 @@ def _iter_parts(part: EmailMessage) -> Iterator[_Part]:
 
 
 def _decode(part: EmailMessage) -> str:
-    from bs4.dammit import UnicodeDammit
-
-    text = (
-        UnicodeDammit(
-            cast(bytes, part.get_payload(decode=True)),
-            known_definite_encodings=[part.get_content_charset("utf-8")],
-            user_encodings=["utf-8", "windows-1252"],
-            # Mail programs give this name to windows-1252, whose « ’ » and « € » would be lost.
-            exclude_encodings=["iso-8859-1"],
-        ).unicode_markup
-        or ""
-    )
+    """Read a text in the character set that it declares. Nothing is guessed: a notice tells what is lost."""
+    charset = part.get_content_charset("us-ascii")
+    payload = cast(bytes, part.get_payload(decode=True))
+    try:
+        text = payload.decode(CHARSET_SUPERSETS.get(charset, charset), errors="replace")
+    except LookupError:
+        return UNKNOWN_CHARSET_NOTICE
     return html_to_plain_text(text, is_wrapped=False) if part.get_content_subtype() == "html" else text
 
 
