@@ -28,6 +28,9 @@ class LifeEvent(models.Model):
         DONE = "done", "Appliqué"
         CANCELLED = "cancelled", "Annulé"
 
+    #: These do not keep an import from being undone (`cms.imports.attached_records`).
+    IS_VOID = Q(state=State.CANCELLED)
+
     kind = models.CharField("changement", max_length=12, choices=EventKind)
     #: The first day of the new situation.
     on = models.DateField("à partir du")
@@ -86,6 +89,8 @@ class Step(models.Model):
         UNDONE = "undone", "Annulé"
         #: The event was taken back, but this could not be. `refusal` names the correcting step.
         REMAINS = "remains", "À corriger"
+
+    IS_VOID = Q(state=State.UNDONE)
 
     event = models.ForeignKey(LifeEvent, models.CASCADE, related_name="steps", verbose_name="changement")
     #: The rank of the change among those of the event (`EventType.get_changes()`).

@@ -15,6 +15,8 @@ def find_referencing_models(
 ) -> Iterator[tuple[int, str]]:
     """Yield (primary key, verbose name of the referring model) for each relation that uses these records.
 
+    The rows that match the `IS_VOID` filter of their model, if it has one, use nothing.
+
     Args:
         excluded_models: The models to skip, because the import creates and checks their rows itself.
     """
@@ -49,6 +51,8 @@ def find_latest_references(
             referring_model = related_model
             name = relation.field.name
         references = referring_model._base_manager.filter(**{f"{name}__in": pks})
+        if is_void := getattr(referring_model, "IS_VOID", None):
+            references = references.exclude(is_void)
         if referring_model is model:
             references = references.exclude(pk__in=pks)
         for pk, last in references.order_by().values_list(f"{name}_id").annotate(Max("pk")):

@@ -5,6 +5,8 @@ from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 
+from association.involvements.events import EventKind
+from association.life_events.undoing import cancel_event
 from association.organisations.models import Organisation, OrganisationContact
 from cms.core.errors import BusinessRuleError
 from cms.imports.cell_texts import DITTO_MARKS, EMPTY_CELL_MARKERS
@@ -12,6 +14,8 @@ from cms.imports.confirmation import confirm
 from cms.imports.models import ImportEffect
 from cms.imports.tasks import undo_import
 from cms.imports.undo import ImportUndoBlockedError, undo
+from tests.association.life_events.helpers import enter_event
+from tests.association.row_factories import days_from_today
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.imports.helpers import upload
 from tests.examples import few_examples
@@ -113,6 +117,16 @@ def test_import_can_be_undone_only_once(imported):
     undo(batch=imported, user=None)
     with pytest.raises(BusinessRuleError, match="ne peut pas être annulé"):
         undo(batch=imported, user=None)
+
+
+def test_only_an_event_that_stands_blocks_the_undo(imported):
+    site = Organisation.objects.get(name="A")
+    event = enter_event(EventKind.RENAMING, site, on=days_from_today(10), details={"name": "C"})
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé"):
+        undo(batch=imported, user=None)
+    cancel_event(event=event, user=None)
+    undo(batch=imported, user=None)
+    assert not Organisation.objects.filter(pk=site.pk).exists()
 
 
 def changed(site):
