@@ -71,14 +71,14 @@ class Undoing:
         row: The row as it is now, or None if it was deleted.
         result: What `Outcome.apply()` returned.
         restore_rows: A function that puts the watched rows back as they were. It returns those that it wrote,
-            or raises BusinessRuleError if one has changed since.
+            or raises BusinessRuleError if one has changed since. It takes the `explain` of the journal.
     """
 
     row: Any
     change: Change
     result: Any
     user: User | None
-    restore_rows: Callable[[], list[Any]]
+    restore_rows: Callable[..., list[Any]]
 
 
 class Outcome[Row: Model]:

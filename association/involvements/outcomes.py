@@ -50,9 +50,16 @@ class TermOutcome(Outcome):
         return [self.terms.model._base_manager.filter(**{self.terms.parent_field: self.get_parent(row)})]
 
     def undo(self, undoing: Undoing) -> None:
-        for row in undoing.restore_rows():
+        for row in undoing.restore_rows(explain=self.explain_conflict):
             if isinstance(row, self.terms.model):
                 self.terms.confirm_restored(row=row, user=undoing.user)
+
+    def explain_conflict(self, row: Any) -> str | None:
+        """Name whoever has been given the role since."""
+        if not isinstance(row, self.terms.model):
+            return None
+        others = self.terms.model.objects.filter(**{self.terms.parent_field: self.get_parent(row)})
+        return self.terms.get_error(row, others)
 
 
 class EndTerm(TermOutcome):

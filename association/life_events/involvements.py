@@ -50,6 +50,7 @@ class LifeEvents(Involvement[LifeEvent]):
     line = Line.OPEN
     position = 5
     related = ("person", "successor", "organisation", "new_organisation")
+    logged_as = ("people.gone",)
     unaffected_by = ALL_EVENTS
 
     def filter_by_record(self, rows: QuerySet[LifeEvent], reading: Reading) -> QuerySet[LifeEvent]:

@@ -6,7 +6,7 @@ the columns that changed. An added row has no "before", and a deleted row no "af
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any
 
@@ -21,6 +21,7 @@ from cms.core import merged_records
 from cms.core.errors import BusinessRuleError
 
 type Entry = dict[str, Any]
+type Explainer = Callable[[Any], str | None]
 
 ADVICE = "Annulez d’abord ce qui a été fait depuis, ou corrigez sa fiche."
 
@@ -60,8 +61,13 @@ def _compare(before: dict | None, after: dict | None) -> Entry:
     return {"before": {name: before[name] for name in names}, "after": {name: after[name] for name in names}}
 
 
-def restore_rows(entries: Sequence[Entry], unwatched: Collection[str] = ()) -> list[Model]:
+def restore_rows(
+    entries: Sequence[Entry], unwatched: Collection[str] = (), explain: Explainer | None = None
+) -> list[Model]:
     """Put the rows of a journal back as they were, and return those that exist again or were changed back.
+
+    Args:
+        explain: Given a row that the database refuses, it returns what has taken its place, in French.
 
     Raises:
         BusinessRuleError: A row has changed since, or another now depends on it or takes its place.
@@ -71,17 +77,24 @@ def restore_rows(entries: Sequence[Entry], unwatched: Collection[str] = ()) -> l
     deleted = [entry for entry in entries if "after" not in entry]
     # Added rows go first, to free their place, except those to which a changed row now points.
     needed = [entry for entry in added if any(_points_to(other, entry) for other in changed)]
+    with transaction.atomic():
+        for entry in reversed(added):
+            if entry not in needed:
+                _delete_added_row(entry, entries, unwatched)
+        restored = [_change_back(entry, unwatched, explain) for entry in changed]
+        for entry in reversed(needed):
+            _delete_added_row(entry, entries, unwatched)
+        return restored + [_insert_again(entry, explain) for entry in deleted]
+
+
+@contextmanager
+def _refuse_conflict(row: Model, explain: Explainer | None = None) -> Iterator[None]:
     try:
         with transaction.atomic():
-            for entry in reversed(added):
-                if entry not in needed:
-                    _delete_added_row(entry, entries, unwatched)
-            restored = [_change_back(entry, unwatched) for entry in changed]
-            for entry in reversed(needed):
-                _delete_added_row(entry, entries, unwatched)
-            return [*restored, *map(_insert_again, deleted)]
+            yield
     except IntegrityError:
-        raise BusinessRuleError(f"Un élément ajouté depuis occupe sa place. {ADVICE}") from None
+        reason = explain(row) if explain else None
+        raise BusinessRuleError(reason or f"Un élément ajouté depuis occupe sa place. {ADVICE}") from None
 
 
 def _points_to(entry: Entry, target: Entry) -> bool:
@@ -105,10 +118,11 @@ def _delete_added_row(entry: Entry, entries: Sequence[Entry], unwatched: Collect
             raise BusinessRuleError(
                 f"{_name(type(row))} a servi depuis ({model._meta.verbose_name}). {ADVICE}"
             )
-    row.delete()
+    with _refuse_conflict(row):
+        row.delete()
 
 
-def _change_back(entry: Entry, unwatched: Collection[str]) -> Model:
+def _change_back(entry: Entry, unwatched: Collection[str], explain: Explainer | None) -> Model:
     model = apps.get_model(entry["model"])
     row = _lock_row(entry)
     if row is None:
@@ -116,18 +130,20 @@ def _change_back(entry: Entry, unwatched: Collection[str]) -> Model:
     _check_unchanged(row, entry, unwatched)
     for name, value in _read_values(model, entry["before"]).items():
         setattr(row, name, value)
-    row.save()
+    with _refuse_conflict(row, explain):
+        row.save()
     return row
 
 
-def _insert_again(entry: Entry) -> Model:
+def _insert_again(entry: Entry, explain: Explainer | None) -> Model:
     model = apps.get_model(entry["model"])
     row = model(pk=entry["pk"], **_read_values(model, entry["before"]))
     for column in get_columns(model):
         if getattr(column, "auto_now", False):
             column.pre_save(row, add=True)
-    # A raw save keeps the date on which the row was first created.
-    row.save_base(raw=True, force_insert=True)
+    with _refuse_conflict(row, explain):
+        # A raw save keeps the date on which the row was first created.
+        row.save_base(raw=True, force_insert=True)
     return row
 
 

@@ -126,6 +126,7 @@ def test_undoing_departure_restores_all_but_reassigned_positions(surgeon):
 
     assert person.preferred_email == "pro1@exemple.invalid" and count_active_terms(person) == term_count - 1
     assert len(not_restored) == 2, "her seat on the board, and her place at the session"
+    assert any("Paul Petit" in refusal for refusal in not_restored)
     assert (
         Person.objects.get(pk=person.pk).user.is_active
         and True in get_subscriber_preferences(person).values()

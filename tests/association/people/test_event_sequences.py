@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from association.involvements.events import EventKind
+from association.involvements.story import Story
 from association.life_events.models import LifeEvent
 from association.life_events.services import apply_due_events
 from association.life_events.undoing import cancel_event
@@ -98,3 +99,10 @@ def test_planned_move_is_withdrawn_after_a_death(post):
     enter_event(EventKind.DEATH, post.person)
     cancel_event(event=event, user=None)
     assert list(Affiliation.objects.values_list("end_on", flat=True)) == [today()]
+
+
+def test_thread_tells_a_departure_once(post):
+    enter_event(EventKind.RETIREMENT, post.person)
+    story = Story(reload(post.person), UserFactory(is_superuser=True))
+    codes = {event.code for event in story.get_events()}
+    assert codes & {"life_event", "person_change"} == {"life_event"}
