@@ -43,8 +43,8 @@ HISTORY_MODELS = (CollegePeriod, MembershipEvent)
 #: The key that is unique per membership: one signature per text, and one due per year.
 UNIQUE_KEY_GETTERS = {Signature: attrgetter("text_id"), Due: attrgetter("year")}
 PLANNED_CHANGE_MESSAGE = (
-    "L’adhésion qui disparaîtrait a un changement prévu : sa fin, ou un nouveau collège. Annulez-le depuis sa "
-    "fiche, fusionnez, puis signalez-le de nouveau s’il le faut."
+    "L’adhésion qui disparaîtrait a un changement prévu : sa fin, ou un nouveau collège. Annulez-le depuis "
+    "sa fiche, fusionnez, puis signalez-le de nouveau s’il le faut."
 )
 
 

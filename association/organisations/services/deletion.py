@@ -5,8 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.db.models import Q
 from wagtail.log_actions import log
 
+from association.involvements.events import EventKind
 from association.life_events.models import LifeEvent
 from association.organisations.models import Organisation
 from cms.backoffice.trash.services import copy_to_trash
@@ -20,9 +22,11 @@ if TYPE_CHECKING:
 def check_unused(organisation: Organisation) -> None:
     """Raise BusinessRuleError if another record (membership, affiliation, site…) refers to it.
 
-    The events that name it are deleted with it, so only another record's planned event counts.
+    The events that name it are deleted with it, so only another record's planned event counts, or an
+    absorption that makes it answer for an account.
     """
-    awaiting = LifeEvent.objects.filter(state=LifeEvent.State.PLANNED, new_organisation=organisation)
+    is_needed = Q(state=LifeEvent.State.PLANNED) | Q(state=LifeEvent.State.DONE, kind=EventKind.ABSORPTION)
+    awaiting = LifeEvent.objects.filter(is_needed, new_organisation=organisation)
     if any(find_referencing_models(Organisation, [organisation.pk], [LifeEvent])) or awaiting.exists():
         raise BusinessRuleError(
             "D’autres fiches sont rattachées à cette organisation : indiquez plutôt sa date de fermeture."

@@ -15,8 +15,10 @@ from association.involvements.events import EventKind
 from association.life_events.personal_data import find_expired_events
 from association.life_events.undoing import cancel_event
 from association.membership.models import Membership
+from association.organisations.services.deletion import check_unused
 from association.people.organisation_links import OrganisationLink
 from cms.backoffice.roles import Role
+from cms.core.errors import get_refusal
 from cms.core.french import euros
 from tests import factories
 from tests.association.finance.factories import reload_invoice, set_finance_settings
@@ -70,11 +72,12 @@ def test_successor_is_the_last_absorber_from_the_day_of_the_merger(hospital, cli
     assert get_successors() == {hospital: group}
 
 
-def test_organisation_that_is_no_member_has_a_successor_for_as_long_as_its_absorption_stands(hospital):
-    centre = factories.OrganisationFactory()
+def test_organisation_that_is_no_member_has_a_successor_for_as_long_as_its_absorption_stands():
+    centre, hospital = factories.OrganisationFactory.create_batch(2)
     event = enter_event(EventKind.ABSORPTION, centre, new_organisation=hospital)
     assert get_successors()[centre] == hospital
     assert not find_expired_events(timezone.now() + timedelta(days=2))
+    assert get_refusal(check_unused, hospital)
     cancel_event(event=event, user=None)
     enter_event(EventKind.ABSORPTION, centre, new_organisation=hospital, on=ago(-1))
     assert centre not in get_successors()
