@@ -190,11 +190,6 @@ def end(
     return _apply_event(membership, kind, on, reason=reason, decision=decision, user=user)
 
 
-def dissolve(*, membership: Membership, on: date, reason: str = "", user: User | None = None) -> Membership:
-    """End the membership of an organisation that ceases to exist."""
-    return _apply_event(membership, EventKind.DISSOLUTION, on, reason=reason, user=user)
-
-
 @transaction.atomic
 def merge(
     *, membership: Membership, into: Organisation, on: date, reason: str = "", user: User | None = None

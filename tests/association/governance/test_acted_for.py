@@ -6,7 +6,7 @@ import pytest
 
 from association.membership.models import Membership
 from association.membership.representatives.services import notify_holders_of_changes
-from association.membership.services.memberships import dissolve
+from association.membership.services.memberships import resign
 from association.merging.services.merging import merge
 from association.people.models import Person
 from association.people.services.departures import record_departure
@@ -29,7 +29,7 @@ def hers():
 
 
 def test_holder_is_notified_when_membership_end_ends_term(hers):
-    dissolve(membership=hers.organisation.memberships.get(), on=factories.today())
+    resign(membership=hers.organisation.memberships.get(), on=factories.today())
     assert get_emails_to(hers.person.preferred_email)[-1].kind == "membership.representatives_changed"
 
 
@@ -80,5 +80,5 @@ def test_parallel_membership_application_does_not_suppress_warning(hers):
 def test_deputy_is_notified_of_membership_end_when_there_is_no_holder(hers):
     deputy = create_deputy(hers.organisation)
     record_departure(person=hers.person, reason=Person.DepartureReason.LEFT, on=factories.today())
-    dissolve(membership=Membership.objects.get(organisation=hers.organisation), on=factories.today())
+    resign(membership=Membership.objects.get(organisation=hers.organisation), on=factories.today())
     assert get_emails_to(deputy.preferred_email)[-1].kind == "membership.representatives_changed"

@@ -54,7 +54,7 @@ def test_only_decision_makers_read_a_grievance(administrator, reader, create_sta
 
 def test_departure_is_dated_by_the_last_day_of_membership(reader):
     membership = create_membership()
-    memberships.dissolve(membership=membership, on=date(2024, 6, 1))
+    memberships.resign(membership=membership, on=date(2024, 6, 1))
     events = Story(membership.organisation, reader).get_events()
     assert next(event.day for event in events if event.code == "membership_event") == date(2024, 5, 31)
     assert read_held(membership.organisation, reader, "membership", "membership_event") == []
@@ -174,5 +174,5 @@ def test_no_confirmation_is_awaited_from_a_member_that_has_left(administrator):
     membership = create_membership()
     campaign = ConfirmationCampaign.objects.create(year=2022, deadline=ago(-9))
     campaign.confirmations.create(organisation=membership.organisation)
-    memberships.dissolve(membership=membership, on=ago(1))
+    memberships.resign(membership=membership, on=ago(1))
     assert read_line(membership.organisation, administrator, Line.OPEN) == []

@@ -46,7 +46,7 @@ def list_names(client, **query):
 def test_membership_url_leads_to_one_page_with_its_people_and_former_memberships(backoffice_client):
     former = make_member("Clinique")
     organisation = former.organisation
-    memberships.dissolve(membership=former, on=date(2024, 6, 1))
+    memberships.resign(membership=former, on=date(2024, 6, 1))
     factories.create_member(organisation, on=date(2025, 1, 6))
     holder = factories.create_person(email="anne@clinique.invalid", phone="05 61 00 00 01")
     factories.create_representative(holder, organisation, start_on=date(2025, 2, 1))
@@ -58,7 +58,7 @@ def test_membership_url_leads_to_one_page_with_its_people_and_former_memberships
     assert response.request["PATH_INFO"] == organisation.get_backoffice_url()
     assert response.context["primary_action"]["label"] == "Modifier"
     page = get_html(response)
-    for text in ("anne@clinique.invalid", "05 61 00 00 01", "Infirmière", "Dissolution", "Suspendre"):
+    for text in ("anne@clinique.invalid", "05 61 00 00 01", "Infirmière", "Démission", "Suspendre"):
         assert text in page
     people = backoffice_client.get(reverse("person:index"), {"organisation": organisation.pk}).context[
         "object_list"

@@ -9,7 +9,7 @@ from association.governance.meetings.services import convocation
 from association.governance.models import Body, Seat
 from association.membership.models import Membership
 from association.membership.representatives.services import representatives
-from association.membership.services.memberships import dissolve
+from association.membership.services.memberships import resign
 from association.merging.services.merging import merge
 from association.people.merging import get_merge_obstacles
 from association.people.models import Person
@@ -144,7 +144,7 @@ def test_departed_representatives_are_not_convened(db):
 def test_undoing_departure_restores_no_mandate_for_former_member(db):
     holder = governance_factories.get_participant(governance_factories.create_assembly(), "Hôpitaux 1").person
     record_departure(person=holder, reason=LEFT, on=today())
-    dissolve(membership=Membership.objects.get(organisation__display_name="Hôpitaux 1"), on=today())
+    resign(membership=Membership.objects.get(organisation__display_name="Hôpitaux 1"), on=today())
     [refusal] = cancel_departure(person=holder)
     assert "a pris fin depuis" in refusal
 

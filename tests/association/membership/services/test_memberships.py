@@ -173,7 +173,7 @@ def test_holder_is_told_of_a_suspension_without_its_reason_and_not_of_its_end(me
             {"kind": EventKind.EXCLUSION, "reason": "Manquement", "decision": "CA"},
             Status.EXCLUDED,
         ),
-        (memberships.dissolve, {}, Status.DISSOLVED),
+        (memberships.end, {"kind": EventKind.DISSOLUTION}, Status.DISSOLVED),
     ],
 )
 def test_departure_ends_the_college_and_the_holder_is_told(member, end, options, status):
