@@ -26,6 +26,7 @@ from association.governance.votes.seat_terms import SeatTerms
 from association.meetings.schedule import format_long_date, format_meeting_time
 from association.organisations.towns import get_official_town_name
 from association.people.models import Person
+from cms.core.dated import today
 from cms.core.french import add_article, format_count, french_date
 from cms.documents import pdf
 from cms.mail.identity import get_current_identity
@@ -47,17 +48,26 @@ class Signer:
 
 
 def propose_signer(meeting: Meeting) -> Signer:
-    """Return who should sign: the president or, if there is none on file, whoever signed last time."""
+    """Return who should sign: the president or, if there is none on file, whoever signed last time.
+
+    A president who has left office is not proposed.
+    """
     president = get_president(meeting.body, _get_letter_date(meeting))
     earlier = Meeting.objects.exclude(signer_name="").order_by("-convened_at")
     earlier = (
         earlier.filter(signer_name=president.formal_name) if president else earlier.filter(body=meeting.body)
     )
-    if last := earlier.first():
+    last = earlier.first()
+    if last and (president or not _is_former_president(last.signer_name)):
         return Signer(last.signer_name, last.signer_office)
     if president is None:
         return Signer("", "")
     return Signer(president.formal_name, PRESIDENT_OFFICES.get(president.title, ""))
+
+
+def _is_former_president(name: str) -> bool:
+    ended = Mandate.objects.filter(seat__office=Seat.Office.PRESIDENT, end_on__lte=today())
+    return any(mandate.person.formal_name == name for mandate in ended.select_related("person"))
 
 
 def get_letter_wording(meeting: Meeting) -> dict[str, str]:

@@ -197,6 +197,7 @@ def test_term_is_shown_and_can_be_changed_at_the_proclamation(meeting, secretary
     counting.enter_count(ballot=ballot, tallies=[Tally(4, 0, 0, {ballot.options[0]: 4})], user=None)
     url = reverse("console:proclaim", args=[meeting.pk], query={"point": election.item_id})
     assert f"jusqu’au {french_date(today() + timedelta(days=170))}" in secretary_client.get(url).text
+    assert 'type="date" name="fin"' in get_html(secretary_client.get(url))
     assert "pas une date valable" in get_html(secretary_client.post(url, {"fin": "bientôt"}))
     assert "avant le jour" in get_html(secretary_client.post(url, {"fin": "01/01/2001"}))
     secretary_client.post(url, {"fin": last_day.isoformat()})

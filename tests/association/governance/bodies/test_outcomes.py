@@ -10,6 +10,7 @@ from django.urls import reverse
 from association.governance.bodies.seat_status import get_seats_needing_attention
 from association.governance.bodies.services.mandates import mandates
 from association.governance.bodies.services.seats import appoint_people
+from association.governance.meetings.convocation_letter import propose_signer
 from association.governance.meetings.services.participants import build_participants, fix_roll
 from association.governance.models import Body, Mandate
 from association.governance.prefecture.changes import get_pending_changes, summarise_changes
@@ -371,3 +372,11 @@ def test_an_end_that_is_undone_and_entered_again_is_told_again(seat, user):
         move(seat, clinic, user=user)
 
     assert set(emails(mandate_ended="Petit")) <= set(effects.emails)
+
+
+def test_a_president_who_has_left_is_not_proposed_to_sign_the_next_convocation(bodies, board, seat):
+    create_mandate(create_seat(bodies["executive"], "Présidence", office="president"), seat.person)
+    scenes.create_meeting(board, signer_name=seat.person.formal_name, signer_office="Présidente")
+    mandates.end(row=seat, on=today(), reason="resignation")
+
+    assert propose_signer(create_draft_meeting(board)).name == ""
