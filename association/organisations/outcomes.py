@@ -21,6 +21,8 @@ CHANGE_PERMISSION = "organisations.change_organisation"
 #: The keys, in the details of a former director's change, of the organisation and of the mailbox that passes.
 DIRECTED = "directed"
 INHERITED_EMAIL = "inherited_email"
+#: The key, in the details of a change of address, that keeps it to what is the person's alone.
+OWN_ROWS_ONLY = "own_rows_only"
 
 
 class Rename(Outcome[Organisation]):
@@ -119,11 +121,16 @@ class PassPartnership(EndPartnership):
 type Mailbox = OrganisationContact | Organisation
 
 
+def is_former_address(address: str, change: Change) -> bool:
+    """Return whether a change of address reaches a row of somebody else that merely bears the address."""
+    return address.lower() == change.details.get("former") and not change.details.get(OWN_ROWS_ONLY)
+
+
 def is_address_lost(address: str, organisation_id: int, change: Change) -> bool:
     """Return whether a person's change means that an organisation must stop using an address of theirs."""
     address = address.lower()
     if change.kind == EventKind.EMAIL:
-        return bool(address == change.details.get("former"))
+        return is_former_address(address, change)
     if change.kind in DEPARTURES:
         return True
     if organisation_id not in change.left_ids or address == change.details.get(INHERITED_EMAIL):

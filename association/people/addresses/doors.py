@@ -8,6 +8,7 @@ from django.db.models import F
 from association.involvements.events import EventKind
 from association.life_events.models import LifeEvent
 from association.life_events.services import record_event
+from association.organisations.outcomes import OWN_ROWS_ONLY
 from association.people.addresses import services, sign_in
 from association.people.models import Person, PersonEmail, User
 from association.people.services import emails, staff
@@ -18,8 +19,12 @@ from cms.core.errors import BusinessRuleError
 
 
 def change_address(*, person: Person, former: str, address: str, user: User | None) -> LifeEvent:
-    """Replace an address today, and send again what the person needs. The caller checks who may."""
-    details = {"former": former, "address": canonical_email(address)}
+    """Replace an address today, and send again what the person needs. The caller checks who may.
+
+    An organisation's contacts and invoices keep the former address: nobody reads the consequences here, and
+    anybody can put an organisation's address on a record, by typing it in an order.
+    """
+    details = {"former": former, "address": canonical_email(address), OWN_ROWS_ONLY: True}
     event = LifeEvent(kind=EventKind.EMAIL, person=person, on=today(), details=details)
     return record_event(event=event, user=user)
 
