@@ -1,5 +1,7 @@
 """What can happen to a person: a move, a new function, a new name, retirement and death."""
 
+from dataclasses import replace
+
 from association.involvements.events import Change, EventKind
 from association.life_events.models import LifeEvent
 from association.life_events.registry import EventType, register
@@ -53,7 +55,7 @@ class NewEmployer(PersonEventType):
         if not event.details.get("address"):
             return [move]
         addresses = {name: event.details.get(name, "") for name in ("former", "address")}
-        return [move, Change(EventKind.EMAIL, event.record, event.on, details=addresses)]
+        return [move, replace(move, kind=EventKind.EMAIL, successor=None, details=addresses)]
 
     def describe(self, event: LifeEvent) -> str:
         return f"Nouvel employeur : {event.new_organisation}"

@@ -39,6 +39,7 @@ PARTICIPANT_INVOLVEMENTS = frozenset(
 )  # fmt: skip
 #: Each correction writes to an address that nobody has verified.
 MAX_CORRECTIONS_BY_ORDERER = 3
+ORDER_MOVED_NEWS = "Le réseau vous écrit désormais à cette adresse pour cette commande."
 PROTECTED_MESSAGE = (
     "Cette personne a d’autres rôles dans le réseau : son adresse se remplace sur sa fiche, par qui gère les "
     "adhésions."
@@ -153,7 +154,7 @@ def correct_orderer_address(*, order: SignUpRequest, address: str, user: User) -
     if address == order.email:
         raise BusinessRuleError("La nouvelle adresse est la même que l’ancienne.")
     move_order(order, address, user)
-    send_order_summary(order, "Le réseau vous écrit désormais à cette adresse pour cette commande.")
+    send_order_summary(order, ORDER_MOVED_NEWS)
 
 
 def move_order(order: SignUpRequest, address: str, user: User | None) -> None:

@@ -2,15 +2,20 @@
 
 import pytest
 
+from association.involvements.events import EventKind
+from association.life_events.undoing import cancel_event
+from association.organisations.models import OrganisationContact
 from association.people.addresses.doors import change_address
 from association.people.models import Person
 from cms.backoffice.roles import Role
 from cms.core import audit
 from tests import factories
+from tests.association.finance.rows import create_invoice
 from tests.association.governance.row_factories import create_mandate
+from tests.association.life_events.helpers import enter_event
 from tests.association.people.services.helpers import ADDRESS_CHANGED, create_staff
 from tests.effects import record_effects
-from tests.training.registration.helpers import build_details, create_confirmed_order
+from tests.training.registration.helpers import OFFICE, build_details, create_confirmed_order
 from tests.training.rows import create_seat, refused, reload, update
 from training.registration.services import addresses
 from training.registration.services.guests import OrderLink
@@ -85,7 +90,7 @@ def test_training_manager_cannot_redirect_somebody_who_has_another_role(line, ma
     elif role == "colleague":
         update(line.person, user=create_staff(Role.ACCOUNTANT))
     else:
-        factories.OrganisationFactory().contacts.create(email=TYPO, role="billing")
+        OrganisationContact.objects.create(organisation=factories.OrganisationFactory(), email=TYPO)
     with refused("autres rôles"):
         addresses.correct_address(registration=reload(line), address=RIGHT, user=manager)
 
@@ -109,3 +114,38 @@ def test_order_follows_a_new_address_only_if_it_is_for_the_person_alone(line, is
         create_seat(order.session, "Aubry", order=order)
     change_address(person=line.person, former=TYPO, address=RIGHT, user=None)
     assert reload(order).email == (RIGHT if is_own else TYPO)
+
+
+def test_author_of_an_order_takes_nothing_that_bears_the_address_that_they_typed(line):
+    hospital = factories.OrganisationFactory(email=TYPO)
+    invoice = create_invoice(organisation=hospital, email=TYPO)
+    other_order = create_confirmed_order(line.session, "Aubry", email=TYPO)
+    update(other_order, ordered_by=str(line.person))
+    addresses.correct_typed_address(line=line, address=RIGHT)
+    assert [reload(row).email for row in (hospital, invoice, other_order)] == [TYPO] * 3
+
+
+@pytest.mark.parametrize("move", ["none", "earlier", "together"])
+def test_order_for_colleagues_follows_its_author_unless_they_leave_the_employer(line, move):
+    order = line.order
+    author = factories.create_person(first_name="Claude", last_name="Petit", email=OFFICE)
+    post = factories.create_affiliation(author)
+    token = OrderLink(order).token
+    details = {"former": OFFICE, "address": RIGHT}
+    if move == "earlier":
+        enter_event(EventKind.POST_END, author, organisation=post.organisation)
+    with record_effects() as effects:
+        if move == "together":
+            employers = {
+                "organisation": post.organisation,
+                "new_organisation": factories.OrganisationFactory(),
+            }
+            event = enter_event(EventKind.EMPLOYER, author, details=details, **employers)
+        else:
+            event = enter_event(EventKind.EMAIL, author, details=details)
+    follows = move == "none"
+    assert (OrderLink.load(token) is None) == follows
+    assert (("registration.order_summary", RIGHT) in effects.emails) == follows
+    assert event.steps.filter(outcome="keep_orders").exists() != follows
+    assert cancel_event(event=event, user=None) == []
+    assert OrderLink.load(token)
