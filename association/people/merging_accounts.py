@@ -14,7 +14,7 @@ from association.merging.steps import (
     MergeObstacle,
     ServiceStep,
 )
-from association.people.addresses.sign_in import forget_addresses_of
+from association.people.addresses.sign_in import forget_addresses_of, has_staff_access
 from association.people.models import Person, PersonEmail, User
 from association.people.services import account_names, staff
 from association.people.services.account_detaching import secure_reclaimed_person
@@ -265,9 +265,12 @@ def check_account_takeover(owner: Person, other: Person) -> list[ConflictNotice 
                 "réseau connaît, confirmez son identité sur sa fiche, puis fusionnez."
             )
         ]
+    verified = other.emails.exclude(verified_at=None).values_list("address", flat=True)
+    openers = [] if other.user_id or has_staff_access(owner.user) else verified
     return [
         ConflictNotice(
             f"Le compte {owner.user.email} aura tous les accès des deux fiches. Aucune adresse commune ne "
             "prouve que c’est la même personne : demandez-le-lui à une adresse que le réseau connaît."
-        )
+        ),
+        *(ConflictNotice(f"L’adresse {address} ouvrira aussi ce compte.") for address in openers),
     ]

@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from association.people.models import Person, PersonEmail, User
 from association.people.services import staff
+from cms.core import merged_records
 from cms.security import security_log
 from cms.security.models import SecurityEvent
 
@@ -41,8 +42,13 @@ def is_shared(address: str, person: Person) -> bool:
 
 
 @transaction.atomic
-def copy_to_account(*, address: str) -> None:
-    """Let an address sign in if it is verified on the record of one person, who has an open account."""
+def copy_to_account(*, address: str, is_proved: bool = False) -> None:
+    """Let an address sign in if it is verified on the record of one person, who has an open account.
+
+    Args:
+        is_proved: The account itself has just verified it. Any other may have come with a merge, and is then
+            the person's only on the word of staff.
+    """
     emails = PersonEmail.objects.filter(address=address, person__user__is_active=True)
     emails = emails.exclude(verified_at=None).select_related("person__user")
     # The lock keeps the copy from outliving an address that is being replaced.
@@ -50,8 +56,12 @@ def copy_to_account(*, address: str) -> None:
     account = email.person.user if email else None
     if email is None or account is None or opens_account(account, address) or has_staff_access(account):
         return
-    if not (is_shared(address, email.person) or opens_another_account(address, account)):
+    if is_shared(address, email.person) or opens_another_account(address, account):
+        return
+    if is_proved or not merged_records.get_merged_pks(email.person):
         add_sign_in_address(account, address)
+    else:
+        give_sign_in_address(account, address)
 
 
 def add_sign_in_address(account: User, address: str) -> None:

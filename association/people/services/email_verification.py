@@ -110,7 +110,7 @@ def verify_person_email(*, person: Person, token: str, user: User) -> PersonEmai
             user=user,
             data={"email": email.pk, "print": _hash_verified_address(user, email.address)},
         )
-        copy_to_account(address=email.address)
+        copy_to_account(address=email.address, is_proved=True)
     return email
 
 

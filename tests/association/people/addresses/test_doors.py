@@ -5,6 +5,8 @@ from django.utils import timezone
 
 from association.life_events.models import LifeEvent
 from association.life_events.undoing import cancel_event
+from association.merging.services.merging import merge
+from association.organisations.models import OrganisationContact
 from association.people.addresses import doors, sign_in
 from association.people.services.declaration_requests import DeclarationLink, request_declaration
 from association.people.services.declarations import declare_interests, get_own_declarations
@@ -104,3 +106,24 @@ def test_address_that_an_undone_merge_gives_back_stops_signing_in():
     email.save()
     sign_in.forget_addresses_of(email.person, account=person.user)
     assert [sign_in.opens_account(person.user, address) for address in (OLD, OTHER)] == [True, False]
+
+
+def test_removed_address_of_an_organisation_is_not_replaced_there_by_a_private_one():
+    person = create_account_holder()
+    email = add_address(person, "secretariat@chu.invalid", verified_at=timezone.now())
+    hospital = factories.OrganisationFactory(email=email.address)
+    contact = OrganisationContact.objects.create(organisation=hospital, email=email.address, role="billing")
+    doors.drop_address(email=email, user=person.user)
+    assert reload(hospital).email == reload(contact).email == "secretariat@chu.invalid"
+
+
+def test_address_brought_by_a_merge_reads_no_earlier_declaration_of_interests(office):
+    person = create_account_holder()
+    account = person.user
+    declare_interests(person=person, nothing_to_declare=True, source="space", user=account)
+    namesake = factories.create_person(first_name=person.first_name, last_name=person.last_name, email=OTHER)
+    namesake.emails.update(verified_at=timezone.now())
+    merge(model="people.Person", survivor_id=person.pk, absorbed_id=namesake.pk, user=office)
+    sign_in.copy_to_account(address=OTHER)
+    assert sign_in.opens_account(account, OTHER)
+    assert get_own_declarations(account).count() == 0
