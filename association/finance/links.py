@@ -13,6 +13,7 @@ from association.organisations.models import Organisation
 from association.people.models import Person
 from association.people.organisation_links import Role, get_contact_emails, get_record_keepers
 from cms.links.tokens import PersonalLink, Recipient
+from cms.security.keys import matches_any_signature
 
 #: It covers the time to pay and a first reminder, which brings a new link.
 MAX_AGE_WITHOUT_READER = timedelta(days=90)
@@ -49,7 +50,15 @@ class InvoiceLink(PersonalLink[Invoice]):
         """End a link that names no reader once the invoice is sent to another address."""
         return super().get_required_email() if self.recipient else self.target.email
 
+    def get_data(self) -> str | None:
+        """Name the address given with a person's invoice, if it is none of theirs, to the same end."""
+        email = self.target.email.lower()
+        is_foreign = email and self.person and email not in self.person.get_emails()
+        return self._hash(email)[0] if is_foreign and self.person == self.target.person else None
+
     def is_valid(self) -> bool:
+        if self.data and not matches_any_signature(self.data, self._hash(self.target.email)):
+            return False
         if self.recipient or self.target.email or not self.target.organisation_id:
             return True
         return timezone.now() - self.issued_at <= MAX_AGE_WITHOUT_READER

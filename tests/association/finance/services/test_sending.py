@@ -13,12 +13,14 @@ from association.finance.links import InvoiceLink
 from association.finance.services.invoices import Customer, issue_credit_note
 from association.finance.services.sending import (
     queue_invoice_email,
+    readdress_invoice,
     resend_invoice,
     send_invoice_later,
     store_and_send_invoice,
 )
 from association.organisations.services.contacts import add_contact
 from cms.core.errors import BusinessRuleError
+from tests import factories
 from tests.association.finance.factories import IBAN, make_invoice, pay, reload_invoice, set_finance_settings
 from tests.association.finance.rows import create_credit_note, create_invoice, create_payment
 from tests.association.row_factories import create_member
@@ -155,3 +157,11 @@ def test_link_of_each_contact_ends_with_their_role():
     ]
     hospital.contacts.filter(email="daf@ch.invalid").update(role="training")
     assert [InvoiceLink.load(token) is not None for token in tokens] == [True, False, True]
+
+
+def test_link_sent_to_a_mistyped_address_ends_when_the_invoice_of_a_person_is_readdressed():
+    invoice = create_invoice(person=factories.create_person(email="anne@chu.invalid"), email=ADDRESS)
+    token = InvoiceLink(invoice).token
+    assert InvoiceLink.load(token)
+    readdress_invoice(invoice=invoice, email="comptable@cabinet.invalid")
+    assert InvoiceLink.load(token) is None
