@@ -223,7 +223,7 @@ def _lock_poll(owner: DatePollOwner) -> DatePoll:
 
 
 def _get_invitees(poll: DatePoll) -> QuerySet[DatePollInvitee]:
-    return poll.invitees.select_related("person").prefetch_related("person__emails")
+    return poll.get_asked().select_related("person").prefetch_related("person__emails")
 
 
 def _email_withdrawal(
@@ -249,7 +249,6 @@ def _email_unanswered(poll: DatePoll, slots: list[Slot], occasion: str, **contex
         row
         for row in _get_invitees(poll)
         if row.person.preferred_email and any(slot.key not in row.answers for slot in slots)
-        if row.is_still_asked()
     ]
     for invitee in invitees:
         email_invitee(invitee, slots, occasion, **context)

@@ -83,6 +83,14 @@ class DatePoll(models.Model):
         self.dates = [[moment.isoformat() for moment in slot] for slot in sorted(slots)]
         self.expires_at = max(slots).starts_at
 
+    def get_asked(self) -> models.QuerySet[DatePollInvitee]:
+        """Return the invitees who still belong to the group or the body that asks them."""
+        for model in DatePollOwner.__subclasses__():
+            if owner := model._default_manager.filter(date_poll=self).first():
+                terms = owner.get_polled_terms().filter(ends_after_q(today()))
+                return self.invitees.filter(person__in=terms.values("person"))
+        return self.invitees.all()
+
 
 class DatePollInvitee(models.Model):
     """A person who is asked which dates of a poll suit them."""
@@ -114,11 +122,7 @@ class DatePollInvitee(models.Model):
 
     def is_still_asked(self) -> bool:
         """Return False once the person has left the group or the body that asks them."""
-        for model in DatePollOwner.__subclasses__():
-            if owner := model._default_manager.filter(date_poll=self.poll_id).first():
-                terms = owner.get_polled_terms().filter(person=self.person_id)
-                return terms.filter(ends_after_q(today())).exists() or not terms.exists()
-        return True
+        return self.poll.get_asked().contains(self)
 
 
 class DatePollOwner(models.Model):

@@ -7,7 +7,7 @@ from association.governance.meetings.services.meeting_emails import ConvocationL
 from association.involvements.events import EventKind
 from association.involvements.resending import find_resend, send_again
 from association.involvements.story import Story
-from association.meetings.date_polls import DatePollLink
+from association.meetings.date_polls import DatePollLink, get_results
 from association.meetings.models import DatePoll
 from cms.backoffice.roles import Role
 from cms.core.dated import today
@@ -80,3 +80,14 @@ def test_link_of_a_date_poll_ends_with_the_role():
     assert DatePollLink.load(token)
     group.roles.filter(pk=role.pk).update(end_on=today())
     assert DatePollLink.load(token) is None
+
+
+def test_link_of_a_date_poll_ends_with_a_role_that_was_given_by_mistake():
+    group = create_convened_meeting("Aubry").group
+    group.date_poll = DatePoll.objects.create(title="Printemps", dates=[], expires_at=timezone.now())
+    group.save()
+    role = group.roles.get(person__last_name="Aubry")
+    token = DatePollLink(group.date_poll.invitees.create(person=role.person)).token
+    role.delete()
+    assert DatePollLink.load(token) is None
+    assert get_results(group.date_poll).unavailable == []

@@ -10,6 +10,7 @@ from cms.privacy.table_policies import get_table_policies
 from tests.association.governance.meetings.scenes import (
     create_body,
     create_person,
+    create_seat,
     flatten,
     get_address,
     get_times,
@@ -36,6 +37,8 @@ def owner():
     """A body that asks Albi, Brive and Muet, who has no address, about two dates."""
     body = create_body()
     people = [create_person("Albi"), create_person("Brive"), create_person("Muet", has_email=False)]
+    for person in people:
+        create_seat(body, person)
     date_polls.open_poll(owner=body, title="Conseil", slots=[SECOND, FIRST], people=people)
     return reload(body)
 
@@ -49,6 +52,7 @@ def answer(name, answers):
 def test_a_poll_is_sent_once_to_each_person_who_has_an_address(db):
     body = create_body()
     person = create_person("Albi")
+    create_seat(body, person)
     poll = {"owner": body, "title": "Conseil", "slots": [SECOND, FIRST, FIRST]}
 
     with record_effects() as effects:
