@@ -147,3 +147,19 @@ def test_leaving_the_association_closes_no_entry(clinic, user):
     enter_event(EventKind.LEAVING, clinic, user=user, details={"cause": "resignation"})
     assert list(TumorBoard.objects.public()) == [board]
     assert not board.changes.exists()
+
+
+@pytest.mark.parametrize("kind", [EventKind.DEATH, EventKind.EMAIL])
+def test_list_of_participants_loses_a_dead_persons_address_and_follows_a_new_one(clinic, kind):
+    doctor = factories.create_person(email="anne@chu.invalid")
+    board = care.create_board(organisation=clinic)
+    listed = ["Anne@chu.invalid", "marianne@chu.invalid"]
+    TumorBoard.objects.update(participant_emails="\n".join(listed))
+    details = {"former": "anne@chu.invalid", "address": "a@clinique.invalid"}
+    event = enter_event(kind, doctor, details=details if kind == EventKind.EMAIL else {})
+    board.refresh_from_db()
+    replacement = [details["address"]] if kind == EventKind.EMAIL else []
+    assert board.participant_emails.split() == [*replacement, "marianne@chu.invalid"]
+    cancel_event(event=event, user=None)
+    board.refresh_from_db()
+    assert board.participant_emails.split() == listed
