@@ -34,6 +34,14 @@ class Choice:
     successor: Any = None
 
 
+class RowRefusal(BusinessRuleError):
+    """The refusal of a row's outcome. Its message is only for whoever may read the row."""
+
+    def __init__(self, message: str, key: str) -> None:
+        super().__init__(message)
+        self.key = key
+
+
 type Choices = Mapping[str, Choice]
 type Work = tuple[Step, Item]
 
@@ -255,7 +263,7 @@ def _carry_out(work: Sequence[Work], user: User | None, *, may_leave_tasks: bool
                 if item.involvement is None:
                     raise
                 if not may_leave_tasks:
-                    raise BusinessRuleError(f"{item.involvement.label} : {error}") from None
+                    raise RowRefusal(f"{item.involvement.label} : {error}", item.key) from None
                 _make_task(step, outcome, str(error))
         step.save()
 

@@ -55,6 +55,10 @@ HINTS = {
     EventKind.LEAVING: "Démission, dissolution ou radiation.",
     EventKind.ABSORPTION: "Une autre organisation reprend son activité.",
 }
+HIDDEN_REFUSAL_MESSAGE = (
+    "Un élément que vous ne pouvez pas consulter empêche ce changement. Demandez à la personne qui "
+    "administre le réseau de le saisir."
+)
 CHANGED_FIELDS_MESSAGE = "Vous avez modifié le changement : relisez ses conséquences avant de confirmer."
 
 
@@ -157,6 +161,9 @@ class EventFormView(RecordScreen):
         try:
             with transaction.atomic():
                 event = self.save(preview)
+        except services.RowRefusal as error:
+            is_hidden = any(item.key == error.key for item in preview.rows.hidden)
+            return self.render_draft(draft, refusal=HIDDEN_REFUSAL_MESSAGE if is_hidden else str(error))
         except BusinessRuleError as error:
             return self.render_draft(draft, refusal=str(error))
         if event.state == LifeEvent.State.PLANNED:

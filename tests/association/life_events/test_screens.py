@@ -153,3 +153,13 @@ def test_cancellation_names_what_remains_before_and_after(admin_client, simple_e
     assert "Reste à corriger" in page
     assert "Un avoir a été émis." in page
     assert post.person.affiliations.active().get() == post
+
+
+def test_refusal_of_a_hidden_row_tells_nothing_of_it(client, simple_event):
+    post = create_affiliation(function="refusé", service="confidentiel")
+    client.force_login(create_user("people.view_person", "people.change_person"))
+    url = get_entry_url(post.person, simple_event)
+    page = client.post(url, show_preview(client, url, {"on": today()})[1]).text
+    assert "Refusé." not in page
+    assert "empêche ce changement" in page
+    assert not LifeEvent.objects.exists()
