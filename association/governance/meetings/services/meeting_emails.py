@@ -174,7 +174,7 @@ class ConvocationLink(RepresentativeLink):
     @classmethod
     def get_queryset(cls) -> QuerySet[Participant]:
         participants = Participant.objects.with_names().exclude(invited_at=None)
-        return participants.select_related("meeting__body", "meeting__rule_set")
+        return participants.select_related("meeting__body", "meeting__rule_set__body")
 
     def is_valid(self) -> bool:
         return not is_over(self.target.meeting)
