@@ -44,7 +44,7 @@ def merge_participants(
     presences = list(Presence.objects.filter(participant__in=participants).order_by("pk"))
     proxies = Proxy.objects.filter(Q(giver__in=participants) | Q(holder__in=participants)).order_by("pk")
     proxies = list(proxies.select_related("giver__organisation", "giver__person", "giver__seat__body"))
-    steps = merge_votes(pairs)
+    steps: list[ChangeStep | ConflictNotice | DropStep | MergeObstacle | ServiceStep] = [*merge_votes(pairs)]
     for survivor, absorbed in pairs:
         steps += [
             ChangeStep.only(row, participant_id=survivor.pk)

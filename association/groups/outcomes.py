@@ -44,7 +44,7 @@ def is_role_affected(role: GroupRole, change: Change) -> bool:
     if role.organisation_id:
         return role.organisation_id in _get_left_ids(change)
     eve = change.on - timedelta(days=1)
-    held = GroupRole.objects.active(eve).filter(pk=role.pk).with_represented_organisation(eve)
+    held: Any = GroupRole.objects.active(eve).filter(pk=role.pk).with_represented_organisation(eve)
     return held.values_list("represented_organisation_id", flat=True).first() in _get_left_ids(change)
 
 

@@ -62,7 +62,9 @@ def get_subject_steps(subject: Subject) -> QuerySet[Step]:
 def _find_referring_steps(person_ids: set[int]) -> list[int]:
     has_key = Q(*(("journal__icontains", str(pk)) for pk in person_ids), _connector=Q.OR)
     journals = Step.objects.filter(has_key).values_list("pk", "journal").iterator()
-    return [pk for pk, journal in journals if any(person_ids & _get_person_ids(entry) for entry in journal)]
+    return [
+        pk for pk, journal in journals if any(person_ids & _get_person_ids(entry) for entry in journal or ())
+    ]
 
 
 def _get_person_ids(entry: Entry) -> set[int]:

@@ -43,7 +43,7 @@ class ChangeCollege(Outcome[Organisation]):
     stage = END_STAGE
 
     def get_label(self, row: Organisation, change: Change) -> str:
-        college = College.objects.filter(pk=change.details.get("college")).first()
+        college = College.objects.filter(pk=change.details["college"]).first()
         return f"Entre dans le collège « {college} »" if college else self.label
 
     def get_details(self, row: Organisation, change: Change) -> list[str]:

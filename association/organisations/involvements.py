@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from django.db.models import F, Model, Q, QuerySet
 from django.db.models.functions import Lower
+from django.db.models.lookups import In
 from django.urls import reverse
 from django.utils.html import format_html
 
@@ -148,7 +149,7 @@ class BorneAddresses[Row: Model](Involvement[Row]):
 
     def filter_by_record(self, rows: QuerySet[Row], reading: Reading) -> QuerySet[Row]:
         addresses = reading.record.emails.trusted().values("address")
-        return rows.alias(address=Lower("email")).filter(address__in=addresses)
+        return rows.filter(In(Lower("email"), addresses))
 
     def get_held_filter(self, change: Change) -> Q:
         return ~Q(email="")

@@ -41,7 +41,7 @@ def plan_account_merge(survivor: Person, absorbed: Person, compared: dict) -> li
         return check_account_takeover(survivor, absorbed)
     owner = absorbed if compared["user"].taken == "absorbed" else survivor
     other = survivor if owner is absorbed else absorbed
-    closed = other.user
+    closed = User.objects.get(person=other)
     unexpired_roles = closed.role_assignments.filter(ends_after_q(today()))
     if closed.is_superuser or closed.groups.exists() or unexpired_roles.exists():
         return [
@@ -51,7 +51,7 @@ def plan_account_merge(survivor: Person, absorbed: Person, compared: dict) -> li
             )
         ]
 
-    steps = [
+    steps: list[ConflictNotice | MergeObstacle | ServiceStep] = [
         ConflictNotice(f"Le compte {closed.email} est fermé : une personne ne peut avoir qu’un compte."),
         *check_account_takeover(owner, other),
     ]

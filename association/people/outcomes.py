@@ -141,7 +141,7 @@ class ChangeFunction(PostAction):
         affiliations.change_affiliation(affiliation=post, on=change.on, user=user, **self.get_values(change))
 
     def get_post(self, person: Person, change: Change) -> Affiliation | None:
-        return Affiliation.objects.filter(person=person, pk=change.details.get("post")).first()
+        return Affiliation.objects.filter(person=person, pk=change.details["post"]).first()
 
     def get_values(self, change: Change) -> dict[str, str]:
         """Return what changes. An empty value leaves the former one."""

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from association.finance.recipients import get_invoice_recipient
 from association.merging import registry
-from association.merging.registry import MergeRelation
+from association.merging.registry import MergeRelation, RelationLabels
 from association.merging.steps import MergeSides, ServiceResult, ServiceStep, move_all_rows
 from cms.core.french import french_date
 from training.registration.models import Registration
@@ -131,7 +131,7 @@ def restore_registration(undo_data: dict, user: User | None) -> None:
         duplicates.restore_duplicate(registration=registration, state=undo_data["state"], user=user)
 
 
-labels = {"singular": "inscription à une formation", "plural": "inscriptions à des formations"}
+labels = RelationLabels(singular="inscription à une formation", plural="inscriptions à des formations")
 registry.register_relations(
     "people.Person",
     MergeRelation(

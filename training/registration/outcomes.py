@@ -45,7 +45,9 @@ def _get_holder(row: Registration, change: Change) -> list[Model | str | None]:
 
 
 def _name_reader(recipient: Recipient | None) -> Model | str | None:
-    return recipient and (recipient.record or recipient.address)
+    if recipient is None:
+        return None
+    return recipient.record or recipient.address
 
 
 def _watch_seat(row: Registration) -> list[QuerySet]:

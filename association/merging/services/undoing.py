@@ -25,7 +25,7 @@ from cms.mail.corrections import collect_messages, correct_messages
 from cms.mail.models import Message
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 JOURNAL_ERASED_MESSAGE = "Le détail de cette fusion a été effacé : elle ne peut plus être annulée."
@@ -91,7 +91,7 @@ def preview_undo(merge: Merge) -> UndoPreview:
 
 
 @transaction.atomic
-def undo(*, merge: Merge, user: AbstractUser) -> Model:
+def undo(*, merge: Merge, user: User) -> Model:
     """Undo a merge and return the restored record.
 
     The record gets back its pk and its timestamps. Rows added to the surviving record since the merge stay
@@ -140,7 +140,7 @@ def undo(*, merge: Merge, user: AbstractUser) -> Model:
     return absorbed
 
 
-def _undo_services(results: list[dict], merge: Merge, user: AbstractUser) -> None:
+def _undo_services(results: list[dict], merge: Merge, user: User) -> None:
     services = {relation.code: relation.undo_service for relation in get_relations(merge.record_model)}
     for result in reversed(results):
         if undo_service := services.get(result["relation"]):

@@ -73,7 +73,7 @@ class BaseStartTermView(ActionView):
 class TermActionView(TransitionView):
     """The base view for an action on a term. The people concerned are notified."""
 
-    terms = None
+    terms: Any = None
 
     def call_service(self, service: Callable[..., Model], data: Mapping[str, Any]) -> Model:
         """Call a TermService method on this term with the form's data, and send the notifications."""

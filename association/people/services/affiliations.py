@@ -121,12 +121,13 @@ def reopen_affiliation(
     posts = Affiliation.objects.filter(person=person)
     post = posts.get(pk=affiliation.pk)
     while post.end_on != ended_on:
-        sequels = posts.filter(organisation=post.organisation_id, start_on=post.end_on) if post.end_on else []
-        if not sequels:
+        sequels = posts.filter(organisation=post.organisation_id)
+        sequel = sequels.filter(start_on=post.end_on).first() if post.end_on else None
+        if sequel is None:
             raise BusinessRuleError(
                 f"Le poste « {post} » a changé depuis. Ajoutez-le de nouveau s’il le faut."
             )
-        post = sequels[0]
+        post = sequel
     _check_no_overlap(person, post.organisation, post.function, ended_on, end_on, excluding=post)
     post.end_on = end_on
     if end_on is None and posts.filter(main=True, end_on=None).exists():

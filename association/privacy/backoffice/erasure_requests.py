@@ -422,7 +422,7 @@ class DismissMentionsView(ErasureDecisionView):
 
 
 class DeleteFilesForm(forms.Form):
-    files = forms.ModelMultipleChoiceField(
+    attachments = forms.ModelMultipleChoiceField(
         Attachment.objects.none(),
         label="Pièces jointes qui citent la personne",
         widget=forms.CheckboxSelectMultiple,
@@ -444,7 +444,7 @@ class DeleteFilesView(ErasureDecisionView):
         form: Any = super().get_form(form_class)
         listed = unread_files.get_listed_files(self.object)
         readable = [file.pk for file in listed if unread_files.get_readable_entry(file, self.request.user)]
-        form.fields["files"].queryset = listed.filter(pk__in=readable)
+        form.fields["attachments"].queryset = listed.filter(pk__in=readable)
         return form
 
 

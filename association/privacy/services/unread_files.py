@@ -24,7 +24,7 @@ LABEL = Attachment._meta.label
 
 def find_file_ids(subject: Subject) -> list[int]:
     """Return, before an erasure, the files of the entries that it reaches, unless the subject wrote them."""
-    references = []
+    references: list[str] = []
     for policy in get_table_policies():
         if policy.model_class is Correspondence:
             rows = policy.get_rows(subject).exclude(author__in=filter(None, [subject.user_id]))
@@ -58,11 +58,11 @@ def check_has_files(request: ErasureRequest) -> None:
 
 
 @transaction.atomic
-def delete_files(*, request: ErasureRequest, files: Collection[Attachment], user: User) -> None:
+def delete_files(*, request: ErasureRequest, attachments: Collection[Attachment], user: User) -> None:
     """Delete some of the files that a request lists. Their messages and letters stay."""
     request = ErasureRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
     check_has_files(request)
-    get_listed_files(request).filter(pk__in=[file.pk for file in files]).delete()
+    get_listed_files(request).filter(pk__in=[file.pk for file in attachments]).delete()
     mentions = dict(request.remaining_mentions or {})
     listed = mentions.pop(LABEL)
     request.remaining_mentions = mentions | describe_remaining_files(listed["keys"])

@@ -11,12 +11,12 @@ from collections.abc import Collection, Mapping
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import QuerySet
 
 from association.people.models import Person
 from cms.core.french import format_list
 from cms.mail.services import queue_email
 from training.catalogue.models import Course, CourseSession
+from training.catalogue.querysets import CourseSessionQuerySet
 from training.registration.rules.changes import describe_session_changes, format_session_days
 from training.registration.services import seats
 from training.registration.services.attendance_sheet_link import get_session_trainers
@@ -36,7 +36,7 @@ def get_speaker_snapshot(session: CourseSession) -> dict:
     }
 
 
-def get_coming_sessions(course: Course) -> QuerySet[CourseSession]:
+def get_coming_sessions(course: Course) -> CourseSessionQuerySet:
     """Return the sessions of a course that are neither cancelled nor over, earliest first."""
     return CourseSession.objects.coming().filter(course=course).order_by("starts_at", "pk")
 

@@ -3,6 +3,7 @@
 from datetime import date
 from typing import Any
 
+from django.db.models import Model
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -68,7 +69,7 @@ class ReviewMandateView(term_actions.UnfinishedTermActionView):
             return redirect(reverse("mandate:remplacer", args=[self.object.pk], query=query))
         return super().form_valid(form)
 
-    def perform(self, data: dict[str, Any]) -> Mandate:
+    def perform(self, data: dict[str, Any]) -> Model:
         if data["answer"] == self.form_class.END:
             return self.call_service(mandates.end, {"on": data["on"], "reason": Mandate.EndReason.LEFT})
         return mandates.move(

@@ -57,7 +57,7 @@ def test_deleted_file_leaves_the_list_and_its_letter_stays(today):
     request.save()
 
     with record_effects() as effects:
-        unread_files.delete_files(request=request, files=[deleted, unlisted], user=staff)
+        unread_files.delete_files(request=request, attachments=[deleted, unlisted], user=staff)
 
     request.refresh_from_db()
     assert request.remaining_mentions[unread_files.LABEL]["keys"] == [kept.pk]
