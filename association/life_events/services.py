@@ -242,9 +242,10 @@ def _find_outcome(step: Step, item: Item) -> Any:
 
 
 def _is_ready(step: Step, item: Item) -> bool:
-    """Return whether the outcome of a step is still offered, and its successor has not been erased."""
+    """Return whether the outcome of a step is still offered, and its successor is neither erased nor gone."""
     outcome = _find_outcome(step, item)
-    return bool(outcome and (step.successor_id or not outcome.needs_successor))
+    has_successor = step.successor is not None and not step.successor.has_departed()
+    return bool(outcome and (has_successor or not outcome.needs_successor))
 
 
 def _carry_out(work: Sequence[Work], user: User | None, *, may_leave_tasks: bool = False) -> None:

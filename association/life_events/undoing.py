@@ -99,6 +99,8 @@ def check_can_undo(step: Step, change: Change, user: User | None) -> tuple[Outco
         raise BusinessRuleError(NOT_ALLOWED_MESSAGE)
     if step.involvement and step.journal and change.kind in MOVES:
         change.record.check_not_departed()  # The departure did not find this row, and so did not end it.
+    if not step.involvement:
+        _check_not_superseded(step, change)
     undoing = Undoing(
         row=row,
         change=replace(change, successor=step.successor or change.successor),
@@ -108,6 +110,19 @@ def check_can_undo(step: Step, change: Change, user: User | None) -> tuple[Outco
     )
     outcome.check_undo(undoing)
     return outcome, undoing
+
+
+def _check_not_superseded(step: Step, change: Change) -> None:
+    """Refuse if a later move deleted a row that the step added: undoing that move would bring it back."""
+    added = {(entry["model"], entry["pk"]) for entry in step.journal or () if "before" not in entry}
+    if not added or change.kind not in MOVES:
+        return
+    later = Step.objects.filter(event__person=change.record, event__kind__in=MOVES, event__gt=step.event_id)
+    for other in later.filter(state=Step.State.DONE):
+        if any(
+            "after" not in entry and (entry["model"], entry["pk"]) in added for entry in other.journal or ()
+        ):
+            raise BusinessRuleError(f"Annulez d’abord le changement saisi depuis : « {other.event} ».")
 
 
 def _undo_or_leave(step: Step, change: Change, user: User | None) -> None:

@@ -14,10 +14,12 @@ from association.people.addresses import services, sign_in
 from association.people.models import Person, PersonEmail, User
 from association.people.resending import ResendDeclarationRequest
 from association.people.services import staff
-from association.people.services.emails import send_account_notice
+from association.people.services.emails import send_undo_notice, withdraw_undo_notice
 from cms.core import audit
 from cms.core.cleaners import canonical_email
 from cms.core.errors import BusinessRuleError
+
+RESTORED_TEMPLATE = "association/people/emails/address_restored.html"
 
 
 def get_addresses(change: Change) -> tuple[str, str]:
@@ -70,6 +72,7 @@ class ReplaceAddress(Outcome[Person]):
         result = {"account": row.user_id, "moved_sign_in": sign_in.opens_account(row.user, former)}
         result["was_known"] = address in row.get_trusted_emails()
         result["gave_sign_in"] = services.will_sign_in(row, former, address)
+        withdraw_undo_notice(row, RESTORED_TEMPLATE)
         services.replace_address(person=row, former=former, address=address, user=user)
         return result
 
@@ -99,7 +102,7 @@ class ReplaceAddress(Outcome[Person]):
             staff.end_sessions(user=person.user)
         audit.record(person, "people.replace_email", user=user, changes={"emails": [address, former or None]})
         if restored := person.preferred_email:
-            send_account_notice(person, restored, "association/people/emails/address_restored.html")
+            send_undo_notice(person, restored, RESTORED_TEMPLATE)
 
 
 @register

@@ -3,11 +3,9 @@
 from contextlib import suppress
 from datetime import date
 from html import unescape
-from uuid import uuid4
 
 from django.db import transaction
 from django.db.models import QuerySet
-from django.utils import timezone
 from django.utils.html import conditional_escape, strip_tags
 
 from association.involvements.events import Change, EventKind
@@ -17,17 +15,22 @@ from association.life_events.plans import get_held_rows, get_reading
 from association.life_events.services import record_event
 from association.people.models import Person, User
 from association.people.services import staff
-from association.people.services.emails import notify_former_address, send_account_notice
+from association.people.services.emails import (
+    notify_former_address,
+    send_account_notice,
+    send_undo_notice,
+    withdraw_undo_notice,
+)
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail import kinds
 from cms.mail.models import Message, State
-from cms.mail.services import cancel, queue_email
+from cms.mail.services import cancel
 
 #: The code of the event's action that marks the person as departed. Its result has their last address.
 DEPARTURE_ACTION = "depart"
-RETURN_KEY_PREFIX = "people.return:"
+RETURN_TEMPLATE = "association/people/emails/departure_undone.html"
 
 
 def record_departure(*, person: Person, reason: str, on: date, user: User | None = None) -> LifeEvent:
@@ -82,9 +85,7 @@ def mark_as_departed(*, person: Person, reason: str, on: date, user: User | None
     for message in get_queued_messages(person):
         with suppress(BusinessRuleError):  # It has been sent in the meantime.
             cancel(message=message, user=user)
-    # Correcting the date of a death undoes it first, which must not tell the family that it was a mistake.
-    returns = Message.objects.sent_to(person).filter(state=State.QUEUED, key__startswith=RETURN_KEY_PREFIX)
-    returns.update(state=State.CANCELLED, settled_at=timezone.now())
+    withdraw_undo_notice(person, RETURN_TEMPLATE)
 
 
 def get_queued_messages(person: Person) -> QuerySet[Message]:
@@ -107,14 +108,7 @@ def confirm_return(*, person: Person, departed_on: date, address: str | None, us
         return
     notify_former_address(person, address)
     if email := person.preferred_email:
-        queue_email(
-            kind="people.account_notice",
-            to=email,
-            template="association/people/emails/departure_undone.html",
-            context={"person": person},
-            recipient=person,
-            key=f"{RETURN_KEY_PREFIX}{uuid4()}",
-        )
+        send_undo_notice(person, email, RETURN_TEMPLATE)
 
 
 def describe_votes(change: Change) -> list[str]:

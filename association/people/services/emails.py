@@ -4,17 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from typing import cast
+from uuid import uuid4
 
 from allauth.account.models import EmailAddress
 from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
 from django.db import transaction
 from django.db.models import Exists, F, OuterRef, QuerySet
+from django.utils import timezone
 
 from association.people.models import Person, PersonEmail, User
 from cms.core import audit
 from cms.core.cleaners import canonical_email
 from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message, State
 from cms.mail.services import queue_email
 
 
@@ -171,3 +174,21 @@ def send_account_notice(person: Person, address: str, template: str, **extra_con
     queue_email(
         kind="people.account_notice", to=address, template=template, context=context, recipient=person
     )
+
+
+def send_undo_notice(person: Person, address: str, template: str) -> None:
+    """Tell a person that an event was taken back. `withdraw_undo_notice()` can still stop it."""
+    queue_email(
+        kind="people.account_notice",
+        to=address,
+        template=template,
+        context={"person": person},
+        recipient=person,
+        key=f"{template}:{uuid4()}",
+    )
+
+
+def withdraw_undo_notice(person: Person, template: str) -> None:
+    """Cancel the notice if it has not left. A correction undoes an event only to enter it again."""
+    notices = Message.objects.sent_to(person).filter(state=State.QUEUED, key__startswith=f"{template}:")
+    notices.update(state=State.CANCELLED, settled_at=timezone.now())

@@ -7,11 +7,13 @@ import pytest
 from association.involvements.events import EventKind
 from association.involvements.story import Story
 from association.life_events.models import LifeEvent
-from association.life_events.services import apply_due_events
-from association.life_events.undoing import cancel_event
+from association.life_events.services import Choice, apply_due_events
+from association.life_events.undoing import cancel_event, correct_event
 from association.people.models import Affiliation
+from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message, State
 from observatory.models import Sentinel
-from tests.association.life_events.helpers import enter_event
+from tests.association.life_events.helpers import build_event, enter_event
 from tests.association.people.services.helpers import reload
 from tests.association.row_factories import days_from_today
 from tests.clock import advance_clock
@@ -106,3 +108,33 @@ def test_thread_tells_a_departure_once(post):
     story = Story(reload(post.person), UserFactory(is_superuser=True))
     codes = {event.code for event in story.get_events()}
     assert codes & {"life_event", "person_change"} == {"life_event"}
+
+
+def test_move_whose_new_post_a_later_move_deleted_is_withdrawn_last(post):
+    clinic = OrganisationFactory()
+    day = days_from_today(10)
+    first = move(post.person, post.organisation, clinic, day)
+    second = move(post.person, clinic, OrganisationFactory(), day)
+    with pytest.raises(BusinessRuleError, match="Annulez d’abord"):
+        cancel_event(event=first, user=None)
+    for event in (second, first):
+        assert cancel_event(event=event, user=None) == []
+    assert list(Affiliation.objects.values_list("pk", "end_on")) == [(post.pk, None)]
+
+
+def test_row_ends_on_the_day_if_its_successor_has_died(post):
+    successor = create_person()
+    Sentinel.objects.create(organisation=post.organisation, person=post.person, start_on=days_from_today(-30))
+    manager = UserFactory(is_superuser=True)
+    end_post(post, on=days_from_today(10), user=manager, choose={"sentinel": Choice("pass", successor)})
+    enter_event(EventKind.DEATH, successor)
+    pass_days(10)
+    assert Sentinel.objects.get().end_on == today()
+
+
+def test_corrected_date_does_not_tell_the_lost_mailbox_that_it_is_used_again(post):
+    fields = {"details": {"former": "eva@chu.invalid", "address": "eva@clinique.invalid"}}
+    event = enter_event(EventKind.EMAIL, post.person, **fields)
+    corrected = build_event(EventKind.EMAIL, post.person, on=days_from_today(-1), **fields)
+    correct_event(event=event, corrected=corrected, user=None)
+    assert not Message.objects.filter(state=State.QUEUED, subject__contains="de nouveau").exists()
