@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.apps import apps
 from django.db.models import F, Q, QuerySet
@@ -61,10 +61,8 @@ def get_subject_steps(subject: Subject) -> QuerySet[Step]:
 
 def _find_referring_steps(person_ids: set[int]) -> list[int]:
     has_key = Q(*(("journal__icontains", str(pk)) for pk in person_ids), _connector=Q.OR)
-    journals = Step.objects.filter(has_key).values_list("pk", "journal").iterator()
-    return [
-        pk for pk, journal in journals if any(person_ids & _get_person_ids(entry) for entry in journal or ())
-    ]
+    journals: Any = Step.objects.filter(has_key).values_list("pk", "journal").iterator()
+    return [pk for pk, journal in journals if any(person_ids & _get_person_ids(entry) for entry in journal)]
 
 
 def _get_person_ids(entry: Entry) -> set[int]:

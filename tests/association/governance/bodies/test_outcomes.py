@@ -328,6 +328,15 @@ def test_the_upgrade_keeps_only_the_organisations_that_no_board_seat_gives(bodie
     assert reload(office).represented == seat.organisation
 
 
+def test_the_upgrade_keeps_an_organisation_that_differs_from_the_board_seats(seat, office, brive):
+    Mandate.objects.filter(pk=office.pk).update(organisation=brive)
+
+    migration = import_module("association.governance.migrations.0033_officers_follow_the_board")
+    migration.clear_copied_organisations(apps, None)
+
+    assert reload(office).organisation == brive
+
+
 @pytest.mark.parametrize("kind", [EventKind.COLLEGE, EventKind.LEAVING, EventKind.ABSORPTION])
 def test_a_seat_follows_an_absorption_and_ends_with_the_place_in_its_college(seat, office, brive, user, kind):
     before = get_rows()
