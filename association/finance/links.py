@@ -53,8 +53,10 @@ class InvoiceLink(PersonalLink[Invoice]):
     def get_data(self) -> str | None:
         """Name the address given with a person's invoice, if it is none of theirs, to the same end."""
         email = self.target.email.lower()
-        is_foreign = email and self.person and email not in self.person.get_emails()
-        return self._hash(email)[0] if is_foreign and self.person == self.target.person else None
+        person = self.person
+        if email and person and person.pk == self.target.person_id and email not in person.get_emails():
+            return self._hash(email)[0]
+        return None
 
     def is_valid(self) -> bool:
         if self.data and not matches_any_signature(self.data, self._hash(self.target.email)):

@@ -6,17 +6,17 @@ import pytest
 from django.utils import timezone
 
 from association.involvements.events import EventKind
-from association.life_events.undoing import cancel_event
+from association.life_events.undoing import cancel_event, correct_event
 from association.people.models import PersonEmail
 from association.people.personal_calendar.services import CalendarFeedLink
-from association.people.services.declaration_requests import DeclarationLink
+from association.people.services.declaration_requests import DeclarationLink, request_declaration
 from association.people.services.sign_in_codes import get_or_create_account
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
-from cms.mail.models import State
+from cms.mail.models import Message, State
 from cms.mail.services import queue_raw_email
 from tests import factories
-from tests.association.life_events.helpers import enter_event
+from tests.association.life_events.helpers import build_event, enter_event
 from tests.association.people.services.helpers import (
     ADDRESS_CHANGED,
     NOTICE,
@@ -198,3 +198,18 @@ def test_code_reaches_each_verified_address_of_the_record_that_is_nobody_elses()
     assert get_or_create_account(email=NEW) == person.user
     for address in (OTHER, "secretariat@chu.invalid", "equipe@chu.invalid"):
         assert get_or_create_account(email=address) is None
+
+
+def test_correcting_a_typing_mistake_tells_the_lost_mailbox_nothing_of_the_person(office):
+    person = factories.create_person(email=OLD)
+    request_declaration(person=person, user=office)
+    event = replace(person, office, address=OTHER)
+    Message.objects.update(state=State.ACCEPTED)
+    corrected = build_event(EventKind.EMAIL, person, details={"former": OLD, "address": NEW})
+    with record_effects() as effects:
+        correct_event(event=event, corrected=corrected, user=office)
+    assert ("people.declaration_request", NEW) in effects.emails
+    for message in effects.messages:
+        if message.address == OLD:
+            assert message.kind in (NOTICE, ADDRESS_CHANGED)
+            assert person.last_name not in message.html
