@@ -3,7 +3,7 @@
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from association.involvements.events import Change, EventKind, Outcome
@@ -45,18 +45,22 @@ class ResendAttendanceSheets(Resend[Person]):
 
 
 def _get_orders(change: Change) -> QuerySet[SignUpRequest]:
-    """Return the orders that were placed from the former address under the person's name."""
-    person = change.record
+    """Return the orders that were placed from the former address."""
     former, _ = get_addresses(change)
-    orders = SignUpRequest.objects.exclude(email="").exclude(confirmed_at=None)
-    return orders.filter(email=former, ordered_by__in=(str(person), person.formal_name))
+    return SignUpRequest.objects.exclude(email="").exclude(confirmed_at=None).filter(email=former)
+
+
+def _is_signed_by(person: Person) -> Q:
+    """Match the orders placed under the person's name. The mailbox may be shared with colleagues."""
+    return Q(ordered_by__in=(str(person), person.formal_name))
 
 
 def _get_own_orders(change: Change) -> QuerySet[SignUpRequest]:
     """Return the orders for the person's own seat alone. Any other may be the employer's."""
     lines = Registration.objects.filter(order__in=_get_orders(change))
     for_others = lines.exclude(person=change.record).values("order")
-    return _get_orders(change).filter(pk__in=lines.values("order")).exclude(pk__in=for_others)
+    signed = _get_orders(change).filter(_is_signed_by(change.record))
+    return signed.filter(pk__in=lines.values("order")).exclude(pk__in=for_others)
 
 
 def _get_orders_for_others(change: Change) -> QuerySet[SignUpRequest]:
@@ -68,6 +72,8 @@ def _can_take_orders_for_others(change: Change) -> bool:
     person = change.record
     first = _get_orders_for_others(change).order_by("created_at").first()
     if first is None or change.new_organisation or not person.emails.reliable().filter(address=first.email):
+        return False
+    if _get_orders_for_others(change).exclude(_is_signed_by(person)).exists():
         return False
     employers = person.affiliations.filter(ends_after_q(change.on)).values("organisation")
     ended = person.affiliations.filter(end_on__gte=timezone.localdate(first.created_at))
@@ -116,15 +122,15 @@ class MoveOrdersForOthers(MoveOwnOrders):
 
 class KeepOrdersForOthers(Keep):
     code = "keep_orders"
-    label = "Les commandes passées pour ses collègues restent à l’ancienne adresse"
+    label = "Les commandes passées pour ses collègues, ou sous un autre nom, restent à l’ancienne adresse"
 
     def is_possible(self, row: Person, change: Change) -> bool:
         return _get_orders_for_others(change).exists() and not _can_take_orders_for_others(change)
 
     def get_details(self, row: Person, change: Change) -> list[str]:
         return [
-            "Elles sont à l’employeur de l’époque. La personne chargée de la formation peut les confier à "
-            "quelqu’un d’autre, avec « Remplacer l’adresse de qui a commandé »."
+            "Elles peuvent être à un employeur ou à un collègue. La personne chargée de la formation peut "
+            "les confier à quelqu’un d’autre, avec « Remplacer l’adresse de qui a commandé »."
         ]
 
 

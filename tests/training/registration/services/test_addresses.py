@@ -149,3 +149,10 @@ def test_order_for_colleagues_follows_its_author_unless_they_leave_the_employer(
     assert event.steps.filter(outcome="keep_orders").exists() != follows
     assert cancel_event(event=event, user=None) == []
     assert OrderLink.load(token)
+
+
+def test_order_placed_from_the_mailbox_under_another_name_is_said_to_stay(line):
+    colleague = factories.create_person(first_name="Sam", last_name="Roux", email=OFFICE)
+    event = enter_event(EventKind.EMAIL, colleague, details={"former": OFFICE, "address": RIGHT})
+    assert reload(line.order).email == OFFICE
+    assert event.steps.filter(outcome="keep_orders").exists()
