@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import partial
-from itertools import permutations
 from typing import TYPE_CHECKING
 
 from association.finance.recipients import get_invoice_recipient
@@ -22,6 +21,7 @@ if TYPE_CHECKING:
 #: Of two registrations that are equally attended and paid, the one whose state comes first here is kept.
 STATE_PRIORITY = (
     State.ATTENDED, State.ABSENT, State.CONFIRMED, State.OFFERED, State.WAITING, State.PENDING,
+    State.CANCELLED, State.REFUSED,
 )  # fmt: skip
 
 UNDO_REFUSAL = (
@@ -36,29 +36,34 @@ def merge_registrations(sides: MergeSides) -> list:
         row.session_id: row for row in sides.survivor_rows if row.state not in State.withdrawn()
     }
     steps = []
+    cancelled = []
     for row in sides.absorbed_rows:
         other = survivor_by_session.get(row.session_id)
         if other and row.state not in State.withdrawn():
             duplicate, kept = sorted([row, other], key=_get_rank)
             steps.append(_plan_cancellation(duplicate, kept))
-    return [*steps, *_iter_waivers(sides), *move_all_rows(sides)]
+            cancelled.append(duplicate)
+    return [*steps, *_iter_waivers(sides, cancelled), *move_all_rows(sides)]
 
 
-def _iter_waivers(sides: MergeSides) -> Iterator[ServiceStep]:
+def _iter_waivers(sides: MergeSides, cancelled: list[Registration]) -> Iterator[ServiceStep]:
     """Yield what `lift_late_cancellation()` would have done, had the person come back under one record."""
-    for rows, others in permutations((sides.survivor_rows, sides.absorbed_rows)):
-        seats = {row.session_id: row for row in others if _is_own_firm_seat(row)}
-        for late in rows:
-            if late.is_cancelled_late and (kept := seats.get(late.session_id)):
-                notice = f"L’annulation tardive à « {late.session} » n’est plus due : une autre place l’est."
-                step = ServiceStep(late.fee, "N’est plus due", partial(_waive, late, kept), notice)
-                yield _add_credit_note(step, late, kept)
+    rows = [row for row in (*sides.survivor_rows, *sides.absorbed_rows) if row not in cancelled]
+    owed = [row for row in rows if _owes_own_flat_price(row)]
+    for late in (row for row in rows if row.is_cancelled_late):
+        rivals = [row for row in owed if row.session_id == late.session_id]
+        kept = max(rivals, key=lambda row: (row.holds_seat, _get_rank(row)), default=late)
+        if kept.person_id != late.person_id:
+            notice = f"L’annulation tardive à « {late.session} » n’est plus due : une autre place l’est."
+            step = ServiceStep(late.fee, "N’est plus due", partial(_waive, late, kept), notice)
+            yield _add_credit_note(step, late, kept)
 
 
-def _is_own_firm_seat(registration: Registration) -> bool:
-    """Return whether a flat price is owed, for a seat that is neither a colleague's nor only held."""
-    is_firm = registration.holds_seat and registration.state != State.OFFERED and not registration.replaces_id
-    return is_firm and registration.has_flat_price and not registration.fee.card_deadline
+def _owes_own_flat_price(registration: Registration) -> bool:
+    """Return whether a flat price is owed, for a seat that is neither a colleague's nor only offered."""
+    is_taken = registration.holds_seat and registration.state != State.OFFERED
+    is_owed = is_taken or registration.is_cancelled_late
+    return is_owed and registration.has_flat_price and not registration.replaces_id
 
 
 def _get_rank(registration: Registration) -> tuple:

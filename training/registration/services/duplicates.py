@@ -64,9 +64,10 @@ def cancel_duplicate(
 def waive_late_duplicate(
     *, registration: Registration, kept: Registration, user: User | None = None
 ) -> Invoice | None:
-    """Stop charging a late cancellation to somebody who has another seat. Return the credited invoice."""
+    """Stop charging a late cancellation to somebody who owes another seat. Return the credited invoice."""
     registration = lock_and_reload(registration)
     Fee.objects.filter(registration=registration).update(is_cancelled_late=False)
+    Fee.objects.filter(registration=kept).update(card_deadline=None)  # An unpaid hold would cancel the debt.
     return _credit(registration, kept, user)
 
 

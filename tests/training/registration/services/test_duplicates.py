@@ -1,6 +1,7 @@
 """Two registrations of one person for a session, which a merge of her records finds."""
 
 import pytest
+from django.utils import timezone
 
 from association.finance.models import Invoice
 from association.merging.registry import get_mergeable
@@ -117,3 +118,26 @@ def test_late_cancellation_that_was_not_invoiced_is_owed_again_after_an_undo(sea
     assert not reload(late).is_cancelled_late
     undo(merge=merge, user=None)
     assert reload(late).is_cancelled_late
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_of_two_late_cancellations_only_the_paid_one_stays_owed(seats, step):
+    invoices = [issue_for(seat) for seat in seats]
+    pay(invoices[0])
+    for seat in seats:
+        update_fee(update(seat, state="cancelled", seat=None), is_cancelled_late=True)
+
+    absorb(*[seat.person for seat in seats[::step]])
+
+    assert [reload(seat).is_cancelled_late for seat in seats] == [True, False]
+    assert [reload_invoice(invoice).state for invoice in invoices] == ["paid", "credited"]
+
+
+def test_seat_held_for_a_card_is_owed_for_good_in_place_of_a_late_cancellation(seats):
+    late, held = seats
+    update_fee(update(late, state="cancelled", seat=None), is_cancelled_late=True)
+    update_fee(held, card_deadline=timezone.now())
+
+    absorb(late.person, held.person)
+
+    assert (reload(late).is_cancelled_late, reload(held).fee.card_deadline) == (False, None)
