@@ -146,9 +146,8 @@ class MembershipEvents(MembershipInvolvement[MembershipEvent]):
             if resignation.letter:
                 url = reverse("membership:resignation_letter", args=[resignation.pk])
                 actions.append(Action("Télécharger la lettre", url))
-            else:
-                url = reverse("membership:joindre-lettre", args=[row.membership_id])
-                actions.append(Action("Joindre la lettre", url))
+            url = reverse("membership:joindre-lettre", args=[row.membership_id])
+            actions.append(Action("Remplacer la lettre" if resignation.letter else "Joindre la lettre", url))
         author = f" par {row.recorded_by}" if row.recorded_by else ""
         details.append(f"Saisi le {timezone.localdate(row.recorded_at):%d/%m/%Y}{author}")
         if status := tag_if_upcoming(row.on):

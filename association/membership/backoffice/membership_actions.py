@@ -263,8 +263,11 @@ class AttachLetterView(MembershipTransition):
     permission_required = "change"
     form_class = forms.ResignationLetterForm
     service = staticmethod(services.attach_letter)
-    guard = staticmethod(services.check_awaits_letter)
+    guard = staticmethod(services.check_takes_letter)
     success_message = "la lettre est jointe."
+
+    def get_consequences(self) -> list[str]:
+        return ["La lettre déjà jointe est supprimée."] if self.object.resignation.letter else []
 
 
 class EntryNetworkView(MembershipTransition):

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from datetime import date
+from functools import partial
 from typing import TYPE_CHECKING
 
 from django.db import transaction
 
 from association.membership.leaving.models import Resignation
 from association.membership.models import Membership
+from association.membership.rules.lifecycle import EventKind
 from association.membership.services import memberships
 from cms.core import audit
 from cms.core.dated import check_not_future
@@ -66,18 +68,19 @@ def forget_resignation(*, membership: Membership) -> None:
     Resignation.objects.filter(membership=membership, letter="").delete()
 
 
-def check_awaits_letter(membership: Membership) -> None:
-    """Raise BusinessRuleError unless a membership ends by a resignation whose letter is not attached."""
-    resignation = getattr(membership, "resignation", None)
-    if resignation is None or resignation.letter:
+def check_takes_letter(membership: Membership) -> None:
+    """Raise BusinessRuleError unless a membership ends by a resignation that was not taken back."""
+    if not (hasattr(membership, "resignation") and membership.events.filter(kind=EventKind.RESIGNATION)):
         raise BusinessRuleError("Cette adhésion n’attend pas de lettre de démission.")
 
 
 @transaction.atomic
 def attach_letter(*, membership: Membership, letter: File, user: User | None = None) -> None:
-    """Store the scan of a letter of resignation. See `check_awaits_letter()`."""
+    """Store the scan of a letter of resignation, in place of any other. See `check_takes_letter()`."""
     membership = memberships.lock_membership(membership)
-    check_awaits_letter(membership)
+    check_takes_letter(membership)
+    if replaced := membership.resignation.letter:
+        transaction.on_commit(partial(replaced.storage.delete, replaced.name))
     membership.resignation.letter = letter
     membership.resignation.save(update_fields=["letter"])
     audit.record(membership, "membership.attach_letter", user=user)

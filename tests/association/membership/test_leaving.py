@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from association.finance.models import Invoice
 from association.involvements.events import EventKind
-from association.life_events.undoing import correct_event
+from association.life_events.undoing import cancel_event, correct_event
 from association.membership.dues.services.arrears import get_voting_right
 from association.membership.leaving.models import Resignation
 from cms.backoffice.roles import Role
@@ -46,6 +46,29 @@ def test_letter_is_attached_to_a_resignation_and_outlasts_its_correction(backoff
         reverse("membership:resignation_letter", args=[Resignation.objects.get().pk])
     )
     assert b"".join(scan.streaming_content).startswith(b"%PDF")
+
+
+def test_wrong_scan_is_replaced_while_the_resignation_stands(
+    backoffice_client, django_capture_on_commit_callbacks
+):
+    member = create_membership()
+    url = reverse("membership:joindre-lettre", args=[member.pk])
+    assert "n’attend pas de lettre" in backoffice_client.get(url, follow=True).text
+    details = {"cause": "resignation", "received_on": ago(0).isoformat()}
+    event = enter_event(EventKind.LEAVING, member.organisation, on=ago(-30), details=details)
+
+    def attach(content):
+        with django_capture_on_commit_callbacks(execute=True):
+            backoffice_client.post(url, {"letter": SimpleUploadedFile("lettre.pdf", content)})
+        return Resignation.objects.get().letter
+
+    wrong = attach(b"%PDF-1.4 autre")
+    assert url in get_html(backoffice_client.get(member.get_backoffice_url()))
+    assert "déjà jointe est supprimée" in get_html(backoffice_client.get(url))
+    right = attach(b"%PDF-1.4 lettre")
+    assert (right.size, wrong.storage.exists(wrong.name)) == (15, False)
+    cancel_event(event=event, user=None)
+    assert attach(b"%PDF-1.4 autre") == right
 
 
 def test_merger_invoices_the_balance_to_the_absorbing_organisation(backoffice_client):
