@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from datetime import date
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from association.involvements.events import EventKind
 from association.life_events.models import LifeEvent
@@ -19,7 +20,7 @@ def get_successors() -> dict[Organisation, Organisation]:
     A body that has been admitted again since answers for itself.
     """
     successors: dict[int, int] = {}
-    for absorbed, into, _ in _get_mergers():
+    for absorbed, into, _ in get_mergers(until=today()):
         into = successors.get(into, into)
         successors |= {body: into for body, former in successors.items() if former == absorbed}
         successors[absorbed] = into
@@ -27,8 +28,8 @@ def get_successors() -> dict[Organisation, Organisation]:
     return {bodies[body]: bodies[into] for body, into in successors.items() if body != into}
 
 
-def _get_mergers() -> QuerySet:
-    """Return (absorbed id, absorber id, date), oldest first.
+def get_mergers(until: date = date.max) -> QuerySet:
+    """Return (absorbed id, absorber id, date), oldest first, except for a body admitted again since.
 
     A body that was no member has only its life event, and an old merger only its membership.
     """
@@ -36,8 +37,9 @@ def _get_mergers() -> QuerySet:
 
     def select(rows: QuerySet, into: str, on: str) -> QuerySet:
         later = model.objects.filter(organisation=OuterRef("organisation"), active_from__gte=OuterRef(on))
-        is_past = Q((f"{into}__isnull", False), (f"{on}__lte", today()))
-        return rows.filter(is_past, ~Exists(later)).order_by().values_list("organisation", into, on)
+        is_merger = Q((f"{into}__isnull", False), (f"{on}__lte", until))
+        rows = rows.exclude(organisation=F(into))  # The two records were merged as duplicates since.
+        return rows.filter(is_merger, ~Exists(later)).order_by().values_list("organisation", into, on)
 
     events = LifeEvent.objects.filter(kind=EventKind.ABSORPTION).exclude(state=LifeEvent.State.CANCELLED)
     mergers = select(model.objects.all(), "merged_into", "ended_on")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from association.finance.successors import get_mergers
 from association.involvements.events import Change, EventKind
 from association.life_events.models import LifeEvent
 from association.life_events.registry import EventType, register
@@ -17,6 +18,7 @@ from association.organisations.models import Organisation
 from association.organisations.outcomes import DIRECTED, INHERITED_EMAIL, CloseOrganisation
 from association.organisations.services.absorptions import check_can_absorb
 from association.people.moves import get_move
+from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 
 FORMS = "association.membership.backoffice.event_forms"
@@ -129,10 +131,11 @@ class Absorption(EventType):
     actions = [leaving.MergeMembership(), CloseOrganisation()]
 
     def check(self, record: Organisation) -> None:
-        latest = record.memberships.order_by("pk").last()
-        if latest and latest.merged_into:
-            verb = "est déjà" if memberships.has_come_to_end(latest) else "doit déjà être"
-            raise BusinessRuleError(f"Cette organisation {verb} absorbée par « {latest.merged_into} ».")
+        for absorbed, into, on in get_mergers():
+            if absorbed == record.pk:
+                verb = "est déjà" if on <= today() else "doit déjà être"
+                absorber = Organisation.objects.get(pk=into)
+                raise BusinessRuleError(f"Cette organisation {verb} absorbée par « {absorber} ».")
 
     def check_event(self, event: LifeEvent) -> None:
         if event.new_organisation is None:

@@ -10,8 +10,9 @@ from association.finance.customer_accounts import Account
 from association.finance.links import InvoiceLink
 from association.finance.models import Invoice, Payment
 from association.finance.services.reminders import prepare_reminders, send_reminders
-from association.finance.successors import get_successors
+from association.finance.successors import get_mergers, get_successors
 from association.involvements.events import EventKind
+from association.life_events.models import LifeEvent
 from association.life_events.personal_data import find_expired_events
 from association.life_events.undoing import cancel_event
 from association.membership.models import Membership
@@ -81,6 +82,8 @@ def test_organisation_that_is_no_member_has_a_successor_for_as_long_as_its_absor
     cancel_event(event=event, user=None)
     enter_event(EventKind.ABSORPTION, centre, new_organisation=hospital, on=ago(-1))
     assert centre not in get_successors()
+    LifeEvent.objects.update(new_organisation=centre)  # As a merge of the two records leaves it.
+    assert centre.pk not in [absorbed for absorbed, _, _ in get_mergers()]
 
 
 def test_reminder_goes_to_the_successor_alone_and_its_link_opens(invoice):

@@ -227,6 +227,19 @@ def test_partner_that_is_no_member_is_absorbed(outcome, passes):
     assert Partnership.objects.get().end_on is None
 
 
+@pytest.mark.parametrize(("days_ago", "verb"), [(0, "est déjà"), (-1, "doit déjà être")])
+@pytest.mark.parametrize("is_member", [False, True])
+def test_organisation_is_absorbed_once_unless_that_is_taken_back(is_member, days_ago, verb):
+    centre, first, second = factories.OrganisationFactory.create_batch(3)
+    if is_member:
+        create_membership(organisation=centre)
+    event = absorb(centre, first, ago(days_ago))
+    with pytest.raises(BusinessRuleError, match=f"{verb} absorbée par ..{first}"):
+        absorb(centre, second, ago(-2))
+    cancel_event(event=event, user=None)
+    absorb(centre, second, ago(-2))
+
+
 def test_absorption_is_refused_by_itself_by_a_closed_organisation_or_by_a_site(hospital):
     site = create_site(hospital)
     closed = factories.OrganisationFactory(closed_on=DAY)
