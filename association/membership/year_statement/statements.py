@@ -6,10 +6,10 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
 from datetime import date
-from typing import Any
 
 from django.db.models import Exists, OuterRef
 
+from association.finance.successors import get_mergers
 from association.involvements.year import Cell, Chapter, Year, YearFacts
 from association.membership.models import Membership
 from association.membership.year_statement.editions import Edition, get_yearly_involvements
@@ -205,27 +205,26 @@ def _find_owners(
     An absorbed organisation counts for its successor from the year of the merger. Its earlier years remain
     its own, except for its sites, because the link between a site and its legal entity has no dates.
     """
-    mergers: dict[int | None, list[Any]] = defaultdict(list)
-    ended = Membership.objects.filter(merged_into__isnull=False, ended_on__lte=today())
-    for membership in ended.select_related("organisation").order_by("ended_on", "pk"):
-        mergers[membership.merged_into_id].append(membership)
+    past = list(get_mergers(until=today()))
+    bodies = Organisation.objects.in_bulk([key for key, _, _ in past])
+    mergers: dict[int, list[tuple[Organisation, date]]] = defaultdict(list)
+    for key, into, on in past:
+        mergers[into].append((bodies[key], on))
     owners: dict[int, set[int]] = defaultdict(set)
     scopes: dict[int, list[str]] = defaultdict(list)
     for member in members:
         entities = [member]
         for entity in entities:  # It grows with the organisations that were absorbed in turn.
             owners[entity].add(member)
-            for merger in mergers[entity]:
-                if merger.organisation_id in entities:
+            for body, on in mergers[entity]:
+                if body.pk in entities:
                     continue
-                absorbed = (
-                    f"« {merger.organisation} », organisation absorbée le {french_date(merger.ended_on)}"
-                )
-                if merger.ended_on > last_day:
+                absorbed = f"« {body} », organisation absorbée le {french_date(on)}"
+                if on > last_day:
                     scopes[member].append(f"De {absorbed}, seuls les sites repris sont comptés.")
                     continue
-                entities.append(merger.organisation_id)
-                if merger.ended_on.year == last_day.year:
+                entities.append(body.pk)
+                if on.year == last_day.year:
                     scopes[member].append(f"Ce relevé comprend toute l’année de {absorbed}.")
     sites = Organisation.objects.filter(parent__in=list(owners)).order_by().values_list("pk", "parent")
     with_sites = set()

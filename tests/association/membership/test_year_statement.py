@@ -9,6 +9,7 @@ from django.urls import reverse
 from django_tasks_db.models import DBTaskResult
 
 from association.governance.models import Meeting
+from association.involvements.events import EventKind
 from association.involvements.story import Story
 from association.membership.document_kinds import CERTIFICATE, YEAR_STATEMENT
 from association.membership.dues.services import years
@@ -35,7 +36,9 @@ from tests.association.finance.factories import pay
 from tests.association.governance import factories as governance
 from tests.association.governance import row_factories
 from tests.association.groups.factories import create_invitee, create_meeting
+from tests.association.life_events.helpers import enter_event
 from tests.association.membership import dues_factories
+from tests.association.membership.rows import create_membership
 from tests.clock import advance_clock
 from tests.cms.documents.pdf_parser import parse_pdf
 from tests.effects import record_effects
@@ -121,6 +124,17 @@ def test_sites_count_for_their_entity_and_an_absorbed_member_from_the_year_of_th
     assert [bool(statement.next_steps) for statement in statements] == [True, False, False]
     assert "Nous attestons" not in get_text(late.organisation, last_year)
     assert list(get_members(last_year + 1)) == [hospital]
+
+
+def test_absorbed_organisation_that_was_no_member_counts_until_it_is_admitted(hospital, last_year):
+    centre = factories.OrganisationFactory()
+    attend_group_meeting(centre, date(last_year, 1, 1))
+    enter_event(EventKind.ABSORPTION, centre, new_organisation=hospital, on=date(last_year, 6, 1))
+    statement = get_statement(hospital, last_year)
+    assert statement.figures["Réunions de groupes"] == 1
+    assert [str(centre) in sentence for sentence in statement.scope] == [True]
+    create_membership(organisation=centre, since=date(last_year, 9, 1))
+    assert get_statement(hospital, last_year).figures["Réunions de groupes"] == 0
 
 
 def test_group_role_stays_with_the_employer_of_the_time(hospital, last_year):
