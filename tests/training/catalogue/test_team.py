@@ -193,3 +193,12 @@ def test_form_of_the_event_replaces_a_speaker_on_its_public_page(client, site, s
     assert text.count("Anne Brun") == 1
     assert "Déclaration de liens d’intérêts attendue" in text
     assert "Les intervenants ont changé depuis la signature" in text
+
+
+def test_full_form_names_the_rows_left_without_a_speaker(client, session):
+    trainer = training_factories.create_trainer(first_name="Anne", last_name="Brun", email="brun@chu.invalid")
+    client.force_login(factories.UserFactory(is_superuser=True))
+    url = reverse("course:edit", args=[session.course_id], query={"complet": 1})
+    response = client.post(url, read_form(client.get(url)) | {"team-0-trainer": trainer.pk}, follow=True)
+    assert ProgrammeItem.objects.get().speakers == ""
+    assert "Désormais sans intervenant : « Ouverture »" in response.text

@@ -38,6 +38,7 @@ from training.catalogue.backoffice.publishing import (
 )
 from training.catalogue.backoffice.session_status import render_session_status
 from training.catalogue.backoffice.ticket_types import TICKET_TYPES_PANEL
+from training.catalogue.backoffice.vacated_rows import warn_of_vacated_rows
 from training.catalogue.event_access import has_permission
 from training.catalogue.models import Course, CourseSession, TrainingProvider
 from training.catalogue.publishing import get_course_defaults, get_only_session
@@ -254,6 +255,10 @@ class CourseEditView(EventScopeEditView):
         if can_edit_event and "complet" not in request.GET and get_only_session(course):
             return redirect("course:edit_event", course.pk)
         return super().get(request, *args, **kwargs)
+
+    def save_instance(self) -> Course:
+        with warn_of_vacated_rows(self.request, self.object):
+            return super().save_instance()
 
 
 class CourseViewSet(EventScopeViewSet):

@@ -29,6 +29,7 @@ from training.catalogue.backoffice.event_form import (
 )
 from training.catalogue.backoffice.event_scope import EventScopeFormMixin
 from training.catalogue.backoffice.missing_section import MissingSectionMixin
+from training.catalogue.backoffice.vacated_rows import warn_of_vacated_rows
 from training.catalogue.event_access import filter_allowed, has_permission
 from training.catalogue.models import Course, CourseSession, ProgrammeItem
 from training.catalogue.section_pages import create_sections
@@ -255,24 +256,13 @@ class EditEventView(EventFormView):
     def perform(self, data: dict[str, Any]) -> Course:
         asks_funding = self.asks_funding
         notify = data.get("notify", False)
-        staffed = self.get_titles(has_speaker=True)
-        self.save_terms(self.object)  # First, because a change of speakers rewrites the workshops.
-        course = publishing.update_course_with_session(notify=notify, **self.get_event_values())
+        with warn_of_vacated_rows(self.request, self.object):
+            self.save_terms(self.object)  # First, because a change of speakers rewrites the workshops.
+            course = publishing.update_course_with_session(notify=notify, **self.get_event_values())
         self.warn_of_rows_outside_hours(course)
-        if vacant := [f"« {title} »" for title in self.get_titles(has_speaker=False) if title in staffed]:
-            text = f"Désormais sans intervenant : {format_list(vacant)}. Complétez avec « Modifier »."
-            messages.warning(self.request, text)
         if asks_funding:
             self.publish(course, data)
         return course
-
-    def get_titles(self, *, has_speaker: bool) -> list[str]:
-        """Return the titles of the saved talks and workshops that name a speaker, or that name none."""
-        rows = [
-            *ProgrammeItem.objects.filter(course=self.object).values_list("title", "speakers"),
-            *Option.objects.filter(question__terms__course=self.object).values_list("label", "speakers"),
-        ]
-        return list(dict.fromkeys(title for title, speakers in rows if bool(speakers) == has_speaker))
 
 
 class DeclarationForm(forms.Form):
