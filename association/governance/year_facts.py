@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator
-from copy import copy
-from datetime import date
-from itertools import pairwise
+from collections.abc import Collection
 from typing import Any
 
 from django.db.models import F, QuerySet
 
+from association.governance.bodies.office_parts import split_office
 from association.governance.models import Body, Mandate, Participant, Seat
 from association.governance.querysets import MandateQuerySet
 from association.involvements.year import ERASED_COVERAGE, Cell, Chapter, Year, YearFacts
@@ -23,25 +21,8 @@ ROW_HEADING = "Instance"
 def get_seat_facts(year: Year, mandates: MandateQuerySet) -> dict[int, YearFacts]:
     held = mandates.with_represented_id(year.last_day).filter(year.overlap_filter)
     held = held.select_related("seat__body", "person").order_by("person__search_text", "start_on", "pk")
-    parts = [part for mandate in held for part in _split_office(mandate, held)]
+    parts = [part for mandate in held for part in split_office(mandate, held)]
     return {member: _tell_seats(rows, year) for member, rows in year.group(parts, "represented_id").items()}
-
-
-def _split_office(mandate: Mandate, held: Iterable[Mandate]) -> Iterator[Mandate]:
-    """Yield a mandate or, for an office, a copy for each board mandate that gave it an organisation."""
-    if mandate.seat.body.is_executive:
-        seats = [
-            row for row in held if row.person == mandate.person and row.seat.body.kind == Body.Kind.BOARD
-        ]
-        for former, following in pairwise(seats):
-            if former.organisation_id and mandate.start_on < following.start_on < (
-                mandate.end_on or date.max
-            ):
-                part, mandate = copy(mandate), copy(mandate)
-                part.end_on = mandate.start_on = following.start_on
-                part.represented_id = former.organisation_id
-                yield part
-    yield mandate
 
 
 def _tell_seats(mandates: list[Mandate], year: Year) -> YearFacts:

@@ -201,6 +201,14 @@ class Involvement[Row: Model]:
         """Return the filter for the rows that other involvements tell too. Only their topic shows them."""
         return None
 
+    def get_parts(self, reading: Reading) -> Sequence[Row]:
+        """Return, oldest first, the record's periods of the rows that passed from one record to another.
+
+        Each is a prepared copy of its row, with its own `start_on` and `last_day`, and is told in its place.
+        It is only asked of a record that has some row.
+        """
+        return []
+
     def prepare(self, rows: QuerySet[Row], reading: Reading) -> QuerySet[Row]:
         """Add to the rows all that their sentences read, so that no sentence makes a query."""
         if self.related:

@@ -80,6 +80,7 @@ class Story:
         }
         self._dates: dict[str, list[dict[str, Any]]] = {}
         self._loaded: dict[str, dict[Any, Model]] = {}
+        self._parts: dict[str, dict[Event, Model]] = {}
 
     def count_by_topic(self) -> dict[Topic, int]:
         """Return the number of entries of the thread under each topic that has any."""
@@ -102,7 +103,7 @@ class Story:
         entries = []
         for event in events:
             involvement = self.involvements[event.code]
-            row = rows[event.code].get(event.key)
+            row = self._get_parts(involvement).get(event) or rows[event.code].get(event.key)
             if row is None:
                 continue  # A colleague has just deleted it.
             describe = involvement.describe if event.is_start else involvement.describe_end
@@ -139,7 +140,8 @@ class Story:
                 rows = self._select(involvement, keys)[: involvement.max_held]
             else:
                 rows = self._load(involvement, keys).values()
-            sentences = [self._describe_held(involvement, row) for row in rows]
+            latest = {part.pk: part for part in self._get_parts(involvement).values()} if keys else {}
+            sentences = [self._describe_held(involvement, latest.get(row.pk, row)) for row in rows]
             actions = involvement.get_actions(self.reading)
             if sentences or actions:
                 holdings.append(Holding(involvement, sentences, actions, len(keys) - len(sentences)))
@@ -208,10 +210,29 @@ class Story:
             event
             for involvement in self.involvements.values()
             if involvement.start
-            for event in _iter_events(involvement, self._get_dates(involvement))
+            for event in self._list_events(involvement)
             if event.day < last_day or (event.is_start and event.day == last_day)
         }
         return sorted(events, reverse=True)
+
+    def _list_events(self, involvement: Involvement) -> list[Event]:
+        parts = self._get_parts(involvement)
+        split_keys = {event.key for event in parts}
+        whole = [dates for dates in self._get_dates(involvement) if dates["pk"] not in split_keys]
+        return [*_iter_events(involvement, whole), *parts]
+
+    def _get_parts(self, involvement: Involvement) -> dict[Event, Model]:
+        """Return each of `Involvement.get_parts()` under its start and under its end."""
+        code = involvement.code
+        if code not in self._parts:
+            parts = involvement.get_parts(self.reading) if self._get_dates(involvement) else []
+            self._parts[code] = {
+                Event(day, NO_TIME, is_start, part.pk, code): part
+                for part in parts
+                for day, is_start in ((part.start_on, True), (part.last_day, False))
+                if day
+            }
+        return self._parts[code]
 
     def _load(self, involvement: Involvement, keys: set[Any]) -> dict[Any, Model]:
         """Return these rows by key. Those that a line will ask for come with them, in the same query."""

@@ -1,7 +1,7 @@
 """The seats and the offices that a person holds, on behalf of an organisation or not."""
 
 from collections.abc import Sequence
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 
 from django.db.models import Case, DateField, F, Q, QuerySet, When
@@ -9,8 +9,9 @@ from django.db.models.functions import Cast
 from django.utils.html import format_html
 
 from association.governance import year_facts
+from association.governance.bodies.office_parts import split_office
 from association.governance.bodies.outcomes import SEAT_OUTCOMES
-from association.governance.models import Mandate, Seat
+from association.governance.models import Body, Mandate, Seat
 from association.involvements.events import ALL_EVENTS
 from association.involvements.registry import (
     Involvement,
@@ -63,6 +64,19 @@ class Mandates(Involvement[Mandate]):
 
     def prepare(self, rows: Any, reading: Reading) -> QuerySet[Mandate]:
         return super().prepare(rows.with_represented(), reading)
+
+    def get_parts(self, reading: Reading) -> list[Mandate]:
+        """Return the record's parts of the offices whose holder has also sat for another organisation."""
+        if reading.is_person:
+            return []
+        keys = reading.keys_with_sites
+        officers = Mandate.objects.filter(
+            seat__body__kind=Body.Kind.EXECUTIVE_BOARD, person__mandates__organisation__in=keys
+        )
+        rows = Mandate.objects.filter(person__in=officers.values("person")).with_represented(date.max)
+        held = list(rows.select_related(*self.related).order_by("start_on", "pk"))
+        splits = [list(split_office(row, held)) for row in held]
+        return [part for parts in splits if len(parts) > 1 for part in parts if part.represented_id in keys]
 
     def get_current_filter(self) -> Q:
         return ends_after_q(today())

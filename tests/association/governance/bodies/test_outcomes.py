@@ -18,6 +18,8 @@ from association.governance.prefecture.services import record_declaration
 from association.governance.votes.services import usual_votes
 from association.governance.year_facts import get_seat_facts
 from association.involvements.events import EventKind
+from association.involvements.sentences import describe_period
+from association.involvements.story import Story
 from association.involvements.year import Year
 from association.life_events.models import Step
 from association.life_events.plans import plan_event
@@ -46,6 +48,7 @@ from tests.association.governance.meetings.scenes import (
     reload,
 )
 from tests.association.life_events.helpers import build_event, enter_event
+from tests.association.people.test_involvements import get_held
 from tests.clock import advance_clock
 from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
@@ -389,3 +392,23 @@ def test_a_president_who_has_left_is_not_proposed_to_sign_the_next_convocation(b
     mandates.end(row=seat, on=today(), reason="resignation")
 
     assert propose_signer(create_draft_meeting(board)).name == ""
+
+
+def test_each_thread_tells_its_own_part_of_an_office(seat, office, brive, user):
+    albi, left, back = seat.organisation, today() - 20 * DAY, today() - 5 * DAY
+    mandates.move(row=mandates.move(row=seat, organisation=brive, on=left), organisation=albi, on=back)
+
+    def read(record):
+        story = Story(record, user)
+        return [entry for entry in story.get_entries(story.get_events()) if entry.row == office]
+
+    assert [entry.day for entry in read(albi)] == [back, left - DAY, office.start_on]
+    assert [entry.day for entry in read(seat.person)] == [office.start_on]
+    end, start = read(brive)
+    assert (start.day, end.day) == (left, back - DAY)
+    assert start.sentence.details == [describe_period(left, back - DAY)]
+    assert "Poursuivi pour une autre" in end.sentence.text and "Albi" not in end.sentence.text
+    assert [held.details for held in get_held(albi, user, "seat") if "Trésorerie" in held.text] == [
+        [describe_period(back, None)]
+    ]
+    assert "Trésorerie" not in str(Story(brive, user).get_lines())
