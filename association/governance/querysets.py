@@ -101,6 +101,14 @@ class MandateQuerySet(DatedQuerySet):
             ~Exists(by_assembly), seat__body__kind="executive", seat__body__requires_board_seat=True
         )
 
+    def ended_with_board(self) -> Self:
+        """Keep the offices that end with a board mandate. An election gives both its own reason."""
+        on_board = self.model.objects.filter(person=OuterRef("person"), seat__body__kind="board")
+        lost = on_board.filter(end_on=OuterRef("end_on"), end_reason="election")
+        later = on_board.filter(start_on=OuterRef("end_on"))
+        by_election = Q(Exists(lost), ~Exists(later), end_reason="election", seat__body__kind="executive")
+        return self.filter(Q(end_reason="board") | by_election)
+
     def first_parts(self) -> Self:
         """Exclude the rows that only continue a term for another organisation."""
         former = self.model.objects.filter(

@@ -6,6 +6,8 @@ import pytest
 
 from association.governance.bodies.rules.seats import SeatStatus
 from association.governance.bodies.seat_status import get_seat_states
+from association.governance.bodies.services.mandates import mandates
+from association.governance.bodies.services.seat_notifications import notify_expired_mandates
 from association.governance.bodies.services.seats import convert_terms, create_offices
 from association.governance.meetings.minutes_wording import describe_opening
 from association.governance.meetings.services import attendance
@@ -29,6 +31,7 @@ from tests.association.governance.factories import (
 )
 from tests.association.governance.vote_helpers import create_open_assembly
 from tests.cms.mail.helpers import get_emails_to
+from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -108,7 +111,7 @@ def test_officer_who_is_not_re_elected_to_the_board_leaves_office(assembly):
     elect(assembly, [outgoing.seat], factories.create_person())
     (state,) = get_seat_states(Seat.objects.filter(pk=presidency.pk))
     assert state.holder is None
-    assert "fin du mandat au conseil" in state.explanation
+    assert "nouvelle élection" in state.explanation
 
 
 def test_officer_who_is_re_elected_to_the_board_stays_in_office(assembly):
@@ -162,3 +165,46 @@ def test_president_who_is_not_re_elected_still_signs_the_minutes(assembly):
     elect(assembly, [outgoing.seat], factories.create_person())
     assert get_approver(end_meeting(assembly), "minutes") == chair
     assert call_board_after_assembly(assembly=assembly).state == "convened"
+
+
+def seat_officer():
+    """Return the board mandate, which is due, and the office of the same person."""
+    seat = seat_somebody("A", person=factories.create_person(email="presidence@chu.invalid"))
+    return seat, create_mandate(create_offices(body=get_body("executive"), start_on=BEGUN)[0], seat.person)
+
+
+def get_end_notices(effects):
+    return [message.text for message in effects.messages if message.kind == "governance.mandate_ended"]
+
+
+def test_office_lasts_until_the_proclamation_like_the_seat(assembly):
+    seat, office = seat_officer()
+    with record_effects() as effects:
+        elect(assembly, [seat.seat], factories.create_person())
+        notify_expired_mandates()
+    office.refresh_from_db()
+    assert office.last_day == today()
+    [notice] = get_end_notices(effects)
+    assert "Votre fonction" in notice
+    mandates.correct(row=seat, end_reason=Mandate.EndReason.RESIGNATION)
+    office.refresh_from_db()
+    assert office.last_day == today() - timedelta(days=1)
+
+
+@pytest.mark.parametrize("ending", ["lost", "won", "never proclaimed"])
+def test_office_awaits_the_second_election_in_which_its_holder_stands(assembly, ending):
+    seat, office = seat_officer()
+    second = resolutions.prepare_election(item=assembly.current_item, seats=[seat_somebody("B").seat])
+    second.candidates.create(person=seat.person, elected=ending == "won")
+    second.candidates.create(person=factories.create_person(), elected=ending == "lost")
+    elect(assembly, [seat.seat], factories.create_person())
+    assert office in Mandate.objects.active()
+    announced = elections.get_offices_left([second], elections.preview_proclamation(second))
+    with record_effects() as effects:
+        if ending == "never proclaimed":
+            end_meeting(assembly)
+        else:
+            elections.proclaim(resolution=second)
+    is_lost = ending != "won"
+    assert (office not in Mandate.objects.active(), office in announced) == (is_lost, is_lost)
+    assert any("Présidence" in notice for notice in get_end_notices(effects)) == is_lost

@@ -93,9 +93,13 @@ class MandateService(TermService[Mandate, Seat]):
     def correct(self, *, row: Mandate, user: User | None = None, **values: object) -> Mandate:
         """Correct a mandate. The offices that ended with it, and the rolls of coming meetings, follow."""
         before = self._lock_and_reload(row)
+        offices = list(
+            Mandate.objects.ended_with_board().filter(person=before.person_id, end_on=before.end_on)
+        )
         row = super().correct(row=row, user=user, **values)
-        if row.end_on != before.end_on and row.seat.body.kind == Body.Kind.BOARD:
-            self._move_office_ends(row, before.end_on, user)
+        is_end_changed = (row.end_on, row.last_day) != (before.end_on, before.last_day)
+        if is_end_changed and row.seat.body.kind == Body.Kind.BOARD:
+            self._move_office_ends(row, offices, before.end_on, user)
         if row.organisation_id != before.organisation_id:
             update_coming_rolls(row.person)
         return row
@@ -175,17 +179,18 @@ class MandateService(TermService[Mandate, Seat]):
             if get_board_mandate(office, on):
                 continue
             if office.start_on < on:
-                self.end_locked(office, on, user, EndReason.BOARD)
+                self.end_locked(office, on, user, _get_office_end_reason(person_id, on))
             else:
                 super().end_all(on=on, pk=office.pk, user=user)
 
-    def _move_office_ends(self, row: Mandate, former_end: date | None, user: User | None) -> None:
+    def _move_office_ends(
+        self, row: Mandate, offices: list[Mandate], former_end: date | None, user: User | None
+    ) -> None:
         """Give the offices that ended with a board mandate its corrected end, unless they are taken since."""
-        offices = Mandate.objects.filter(person=row.person_id, end_reason=EndReason.BOARD, end_on=former_end)
         for office in map(self._lock_and_reload, offices):
             office.end_on = row.end_on
             if not self.get_error(office, self._get_parent_terms(office)):
-                reason = EndReason.BOARD if row.end_on else ""
+                reason = _get_office_end_reason(row.person_id, row.end_on) if row.end_on else ""
                 super().correct(row=office, end_on=row.end_on, end_reason=reason, user=user)
         if row.end_on and row.end_on < (former_end or date.max):
             self._note_leaver(row, row.end_on, user)
@@ -230,6 +235,12 @@ class MandateService(TermService[Mandate, Seat]):
         if row.pk is None or "person" in changed:
             validate_seat_holder(row.seat, row.person, organisation)
         super()._validate(row, changed)
+
+
+def _get_office_end_reason(person_id: int, on: date) -> str:
+    """Return the reason that gives an office the same last day as the board mandate that it ends with."""
+    lost = Mandate.objects.on_board().filter(person=person_id, end_on=on, end_reason=EndReason.ELECTION)
+    return EndReason.ELECTION if lost.exists() else EndReason.BOARD
 
 
 def get_board_mandate(row: Mandate, on: date) -> Mandate | None:

@@ -79,7 +79,8 @@ def notify_expired_mandates() -> None:
     expired = Mandate.objects.filter(
         ~Exists(renewals), end_on__range=(today() - MAX_END_NOTICE_DELAY, today()), seat__body__in_use=True
     )
-    for mandate in expired.exclude(end_reason=Mandate.EndReason.BOARD).select_related("person", "seat__body"):
+    expired = expired.exclude(pk__in=Mandate.objects.ended_with_board().values("pk"))
+    for mandate in expired.select_related("person", "seat__body"):
         _notify_of_end(mandate)
 
 
@@ -87,7 +88,7 @@ def _notify_of_end(mandate: Mandate) -> None:
     """Tell somebody of the end of a mandate, and in the same e-mail of the offices that end with it."""
     offices = Mandate.objects.none()
     if mandate.seat.body.kind == Body.Kind.BOARD:
-        offices = mandate.person.mandates.filter(end_reason=Mandate.EndReason.BOARD, end_on=mandate.end_on)
+        offices = Mandate.objects.ended_with_board().filter(person=mandate.person_id, end_on=mandate.end_on)
     _notify_holder(mandate, "mandate_ended", mandate.end_on, is_over=has_ended(mandate), offices=offices)
 
 

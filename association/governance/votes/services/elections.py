@@ -1,6 +1,6 @@
 """Proclamation of an election, which gives the winners their mandates."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -72,6 +72,7 @@ def proclaim(
     with notify_on_mandate_change(*election.seats.all()), mandates.offices_follow(user, spared=spared):
         new_mandates = _create_mandates(election, assignments, day, ends, decision, user)
         _end_outgoing_terms(election, day, user)
+    _end_spared_offices(meeting, user, spared=spared)
     election.state = Resolution.State.PROCLAIMED
     election.decided_at = timezone.now()
     election.save(update_fields=["state", "decided_at", "updated_at"])
@@ -113,13 +114,32 @@ def _get_other_board_candidate_ids(election: Resolution, together: Sequence[Reso
     return set(candidates.exclude(resolution__in=together, elected=False).values_list("person", flat=True))
 
 
+def _get_spared_offices(meeting: Meeting) -> QuerySet[Mandate]:
+    """Return the offices that go on although an election of the meeting took their holder off the board."""
+    on_board = Mandate.objects.on_board()
+    lost = on_board.filter(
+        seat__elections__item__meeting=meeting, end_on=meeting.day, end_reason=Mandate.EndReason.ELECTION
+    )
+    offices = Mandate.objects.following_board().active(meeting.day)
+    offices = offices.filter(person__in=lost.values("person"), start_on__lt=meeting.day)
+    return offices.exclude(person__in=on_board.active(meeting.day).values("person"))
+
+
+def _end_spared_offices(meeting: Meeting, user: User | None, *, spared: Collection[int] = ()) -> None:
+    """End the offices that awaited another election, except those of the people who are still `spared`."""
+    for office in _get_spared_offices(meeting).exclude(person__in=spared):
+        with notify_on_mandate_change(office.seat):
+            mandates.end(row=office, on=meeting.day, reason=Mandate.EndReason.ELECTION, user=user)
+
+
 def get_offices_left(
     elections: Sequence[Resolution], previews: Sequence[AppointmentPreview]
 ) -> list[Mandate]:
     """Return the mandates on the executive board that end if these elections are proclaimed."""
     if not elections:
         return []
-    day = elections[0].item.meeting.day
+    meeting = elections[0].item.meeting
+    day = meeting.day
     seats = [preview.seat for preview in previews]
     is_due = Q(seat__elections__in=elections, end_on=None, renewal_year__lte=day.year)
     sitting = Mandate.objects.on_board().active(day)
@@ -127,8 +147,13 @@ def get_offices_left(
     staying = sitting.exclude(pk__in=leaving.values("pk"))
     elected = {preview.candidate.person_id for preview in previews}
     elected |= {preview.candidate.deputy_id for preview in previews if preview.candidate.deputy_id}
-    offices = Mandate.objects.following_board().active(day).filter(person__in=leaving.values("person"))
-    offices = offices.exclude(person__in=elected).exclude(person__in=staying.values("person"))
+    spared = _get_other_board_candidate_ids(elections[0], elections)
+    offices = (
+        Mandate.objects.following_board()
+        .active(day)
+        .filter(Q(person__in=leaving.values("person")) | Q(pk__in=_get_spared_offices(meeting).values("pk")))
+    )
+    offices = offices.exclude(person__in=elected | spared).exclude(person__in=staying.values("person"))
     return list(offices.select_related("person", "seat__body"))
 
 
@@ -152,6 +177,7 @@ def end_unrenewed_terms(meeting: Meeting, user: User | None) -> None:
     """End the outgoing terms of the elections that elected nobody, in a locked meeting that is closing.
 
     They go on if no election of their body was proclaimed, or if their candidates were never put to the vote.
+    The offices that still awaited an election to the board end too.
     """
     elections = Resolution.objects.filter(item__meeting=meeting, kind=Resolution.Kind.ELECTION)
     renewed_bodies = elections.filter(state=Resolution.State.PROCLAIMED).values("seats__body")
@@ -162,6 +188,7 @@ def end_unrenewed_terms(meeting: Meeting, user: User | None) -> None:
         if was_voted or not election.candidates.filter(withdrawn=False).exists():
             with notify_on_mandate_change(*election.seats.all()):
                 _end_outgoing_terms(election, meeting.day, user)
+    _end_spared_offices(meeting, user)
 
 
 def _create_mandates(
