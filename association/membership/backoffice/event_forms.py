@@ -38,6 +38,7 @@ class DirectorForm(EventForm, PersonInPlaceForm):
         queryset=Person.objects.none(),
         required=False,
         empty_label="Aucun prédécesseur",
+        help_text="Le poste de cette personne dans l’organisation prend fin.",
     )
     becomes_holder = forms.BooleanField(label="Devient représentant titulaire", required=False, initial=True)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date
 
 from django.db import transaction
@@ -17,6 +18,9 @@ from association.people.services.new_people import STAFF_ENTRY_SOURCE
 from cms.core.dated import ends_after_q, today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import elide
+
+#: The start of a function that the head may have, such as « Directeur délégué » or « Présidente ».
+HEAD_FUNCTION = re.compile(r"direct|pr[ée]sident|g[ée]rant", re.IGNORECASE)
 
 
 def get_posts(organisation: Organisation, on: date) -> QuerySet[Affiliation]:
@@ -42,12 +46,18 @@ def get_possible_predecessors(organisation: Organisation) -> QuerySet[Person]:
 def guess_director(organisation: Organisation) -> Person | None:
     """Return the director. Of several, it is the main representative, or else the longest in post.
 
-    If no function says who it is, as after an import, it is the main representative.
+    If no function says who it is, as after an import, it is the main representative, unless their post is
+    plainly another one: the post of a predecessor ends, and a doctor who represents a hospital keeps theirs.
     """
-    posts = organisation.affiliations.filter(ends_after_q(today())).select_related("person")
-    directors = [post.person for post in posts.order_by("start_on", "pk") if post.is_director]
+    current = organisation.affiliations.filter(ends_after_q(today()))
+    posts = current.select_related("person").order_by("start_on", "pk")
+    directors = [post.person for post in posts if post.is_director]
     holder = get_holder(organisation)
-    return holder if holder in directors else next(iter(directors), holder)
+    if directors:
+        return holder if holder in directors else directors[0]
+    functions = [post.function for post in posts if post.person == holder and post.function]
+    may_be_head = not functions or any(HEAD_FUNCTION.match(function) for function in functions)
+    return holder if may_be_head else None
 
 
 def check_succession(

@@ -251,3 +251,11 @@ def test_form_asks_whether_a_director_on_file_leaves_their_post(hospital):
     for answer, former in ((str(post.organisation_id), post.organisation), ("garde", None)):
         form = submit_form(hospital, person=post.person_id, former_employer=answer)
         assert form.is_valid() and form.build_event().new_organisation == former
+
+
+@pytest.mark.parametrize(
+    ("function", "is_guessed"), [("", True), ("Présidente", True), ("Praticien hospitalier", False)]
+)
+def test_holder_is_not_guessed_to_be_the_director_with_another_post(hospital, director, function, is_guessed):
+    director.affiliations.update(function=function)
+    assert directors.guess_director(hospital) == (director if is_guessed else None)
