@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from association.involvements.events import EventKind
 from association.life_events.access import can_read_details
 from association.life_events.models import LifeEvent
 from association.life_events.registry import get_event_type
@@ -20,8 +21,12 @@ TONES = {
 
 
 def describe_event(event: LifeEvent, user: User) -> str:
-    """Return the event in a few words. Its kind alone gives away no cause, such as an exclusion."""
-    return get_event_type(event.kind).describe(event) if can_read_details(event, user) else str(event)
+    """Return the event in a few words. Its kind alone gives away no cause, such as an exclusion.
+
+    An absorber is always named: nobody can decide what passes to it without knowing which it is.
+    """
+    is_readable = event.kind == EventKind.ABSORPTION or can_read_details(event, user)
+    return get_event_type(event.kind).describe(event) if is_readable else str(event)
 
 
 def tag_event(event: LifeEvent) -> str:

@@ -13,6 +13,7 @@ from django.utils.timezone import localdate
 from association.correspondence.entry_points import ListWriteView, RecordWriteView
 from association.correspondence.note_views import NOTE_VIEWS, NoteBoxMixin
 from association.involvements.events import EventKind
+from association.life_events.models import LifeEvent
 from association.life_events.registry import get_event_type
 from association.membership.backoffice.filters import MemberOrganisationFilterSet
 from association.membership.backoffice.membership_actions import (
@@ -44,11 +45,12 @@ from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import (
     ActionButton,
     FieldsSection,
+    Notice,
     build_action_button,
     get_transition_buttons,
 )
 from cms.core.errors import get_refusal
-from cms.core.french import format_start_date
+from cms.core.french import format_start_date, french_date
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -101,7 +103,18 @@ class MemberOrganisationInspectView(NoteBoxMixin, OrganisationInspectView):
 
     def get_notices(self):
         notices = get_membership_notices(self.membership, self.request.user) if self.membership else []
-        return [*notices, *super().get_notices()]
+        return [*self.get_absorption_notices(), *notices, *super().get_notices()]
+
+    def get_absorption_notices(self) -> list[Notice]:
+        if any(membership.status in Status.open() for membership in self.memberships):
+            return []
+        absorptions = LifeEvent.objects.filter(
+            organisation=self.object, kind=EventKind.ABSORPTION, state=LifeEvent.State.DONE
+        )
+        return [
+            Notice(f"Absorbée par « {event.new_organisation} » depuis le {french_date(event.on)}.", "info")
+            for event in absorptions.exclude(new_organisation=None).select_related("new_organisation")
+        ]
 
     def get_action_buttons(self):
         """Return the actions of the membership, except those of its line in « En cours »."""

@@ -3,8 +3,10 @@
 from datetime import date, timedelta
 
 import pytest
+from django.urls import reverse
 
 from association.involvements.events import EventKind
+from association.life_events.labels import describe_event
 from association.life_events.plans import plan_event
 from association.life_events.services import apply_due_events
 from association.life_events.undoing import cancel_event
@@ -16,7 +18,7 @@ from association.organisations.models import Partnership
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.finance.rows import ago
-from tests.association.life_events.helpers import build_event, enter_event
+from tests.association.life_events.helpers import build_event, create_user, enter_event
 from tests.association.membership.rows import (
     SINCE,
     create_contact,
@@ -186,6 +188,18 @@ def absorb(organisation, into, on=DAY, **options):
     return enter_event(
         EventKind.ABSORPTION, organisation, new_organisation=into, on=on, details={"close": True}, **options
     )
+
+
+def test_absorber_is_named_to_any_reader_of_the_event_or_of_the_record(client):
+    clinic, into = factories.OrganisationFactory.create_batch(2)
+    event = absorb(clinic, into)
+    reader = create_user("organisations.view_organisation")
+    assert str(into) in describe_event(event, reader)
+    client.force_login(reader)
+    url = reverse("organisation:inspect", args=[clinic.pk])
+    assert "Absorbée par" in client.get(url).text
+    cancel_event(event=event, user=None)
+    assert "Absorbée par" not in client.get(url).text
 
 
 def test_absorption_moves_the_posts_and_the_sites_closes_the_organisation_and_is_undone(member, hospital):
