@@ -1,5 +1,6 @@
 """The invitations to the coming meetings of groups, which a person can be sent again."""
 
+from datetime import date
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -19,6 +20,9 @@ from cms.core.french import french_date
 class ResendInvitation(Resend[Invitee]):
     subject = "son invitation"
     send_permissions = ("groups.change_groupmeeting",)
+
+    def get_last_day(self, row: Invitee) -> date:
+        return timezone.localdate(row.meeting.ends_at)
 
     def send(self, row: Invitee, person: Person, user: Any) -> None:
         send_emails(row.meeting, [row], "convocation", occasion="again")

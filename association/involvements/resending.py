@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from django.db import transaction
@@ -11,6 +12,7 @@ from django.db.models import Model, QuerySet
 from association.involvements.events import Change, EventKind, Outcome, Undoing
 from association.involvements.outcomes import Keep
 from cms.core import audit
+from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.mail.models import Message
 from cms.mail.repeats import sending_again
@@ -44,7 +46,7 @@ class Resend[Row: Model](Outcome[Row]):
     """
 
     code = "resend"
-    label = "Lui est renvoyé par e-mail"
+    label = "Renvoi par e-mail"
     stage = 90
     subject: str
     send_permissions: tuple[str, ...] = ()
@@ -56,6 +58,10 @@ class Resend[Row: Model](Outcome[Row]):
     def is_due(self, row: Row, person: Any) -> bool:
         """Return whether the conditions that need a query hold too."""
         return True
+
+    def get_last_day(self, row: Row) -> date | None:
+        """Return the last day on which the e-mail is of use. A change planned for later sends nothing."""
+        return None
 
     def send(self, row: Row, person: Any, user: Any) -> None:
         """Queue the e-mail through the app's service. It is neither deduplicated nor copied to anybody."""
@@ -72,6 +78,9 @@ class Resend[Row: Model](Outcome[Row]):
         return f"Lui renvoyer {self.subject}"
 
     def is_possible(self, row: Row, change: Change) -> bool:
+        last_day = self.get_last_day(row)
+        if last_day and change.on > max(last_day, today()):
+            return False
         return not get_refusal(self.check, row, change.record) and has_missed_emails(change)
 
     def get_told(self, row: Row, change: Change) -> list[Any]:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.utils import timezone
 from django.utils.html import format_html
 
 from association.governance.meetings.services import meeting_emails
@@ -37,6 +39,9 @@ class ResendConvocation(Resend[Participant]):
 
     def is_due(self, row: Participant, person: Person) -> bool:
         return can_represent(row, person)
+
+    def get_last_day(self, row: Participant) -> date:
+        return timezone.localdate(row.meeting.ends_at)
 
     def send(self, row: Participant, person: Person, user: Any) -> None:
         meeting = row.meeting

@@ -1,5 +1,7 @@
 """Tests of what a person is sent again, after a change of address or at the request of staff."""
 
+from datetime import timedelta
+
 import pytest
 from django.utils import timezone
 
@@ -7,6 +9,7 @@ from association.governance.meetings.services.meeting_emails import ConvocationL
 from association.involvements.events import EventKind
 from association.involvements.resending import find_resend, send_again
 from association.involvements.story import Story
+from association.life_events.plans import plan_event
 from association.meetings.date_polls import DatePollLink, get_results
 from association.meetings.models import DatePoll
 from cms.backoffice.roles import Role
@@ -14,7 +17,7 @@ from cms.core.dated import today
 from tests.association.governance.convocation_helpers import get_emailed_link
 from tests.association.governance.factories import create_assembly, create_deputy
 from tests.association.groups.helpers import create_convened_meeting
-from tests.association.life_events.helpers import enter_event
+from tests.association.life_events.helpers import build_event, enter_event
 from tests.association.people.services.helpers import ADDRESS_CHANGED, create_staff
 from tests.effects import record_effects
 
@@ -54,6 +57,15 @@ def test_nothing_is_sent_again_if_no_link_is_lost_or_staff_say_so(keeps_former, 
     former = "" if keeps_former else person.preferred_email
     emails = change_address(person, former, choose={"sent_group_invitation": choice})
     assert ("groups.convocation", NEW) not in emails
+
+
+@pytest.mark.parametrize(("days", "is_offered"), [(5, True), (20, False)])
+def test_planned_address_gets_only_the_invitations_to_later_meetings(days, is_offered):
+    person = create_convened_meeting("Aubry", days=10).invitees.get(person__last_name="Aubry").person
+    details = {"former": person.preferred_email, "address": NEW}
+    event = build_event(EventKind.EMAIL, person, on=today() + timedelta(days=days), details=details)
+    codes = [item.involvement_code for item in plan_event(event, None)]
+    assert ("sent_group_invitation" in codes) == is_offered
 
 
 def test_row_is_sent_again_each_time_by_those_who_manage_it():
