@@ -67,7 +67,7 @@ class KeepSeat(Outcome[Registration]):
         if payer := employers.get_paying_employer(row, change.left_ids):
             return [
                 f"Les {euros(row.agreed_price)} ne seront plus facturés {elide('à', payer)}. Indiquez le "
-                "nouveau payeur avec « Corriger », sur l’inscription : d’ici là, rien n’est facturé."
+                "nouveau payeur avec « Modifier l’inscription » : d’ici là, rien n’est facturé."
             ]
         return [f"Le prix convenu ({euros(row.agreed_price)}) ne change pas."] if row.agreed_price else []
 
@@ -88,8 +88,8 @@ def _check_not_issued_since(undoing: Undoing) -> None:
     row = undoing.row
     if row and _count_documents(row) > undoing.result["documents"]:
         raise BusinessRuleError(
-            "Un document a été établi depuis pour cette place : changez son payeur avec « Corriger », sur "
-            "l’inscription."
+            "Un document a été établi depuis pour cette place : changez son payeur avec "
+            "« Modifier l’inscription »."
         )
 
 
@@ -120,11 +120,17 @@ class KeepSeatAndPayer(Outcome[Registration]):
             money = f"Les {euros(row.agreed_price)} seront facturés {elide('à', payer)}."
         return [
             money,
-            "Ce payeur aura le justificatif de présence. Pour en changer : « Corriger », sur l’inscription.",
+            "Ce payeur aura le justificatif de présence. Pour en changer : « Modifier l’inscription ».",
         ]
 
     def apply(self, row: Registration, change: Change, user: User | None) -> None:
         employers.leave_with_employer(registration=row, user=user)
+
+
+def _is_registered_again(row: Registration) -> bool:
+    """Return whether the person has a newer registration for the session, which leaves nothing to undo."""
+    others = row.session.registrations.not_withdrawn().exclude(pk=row.pk)
+    return row.person_id is not None and others.filter(person=row.person_id).exists()
 
 
 class CancelSeat(Outcome[Registration]):
@@ -169,6 +175,8 @@ class CancelSeat(Outcome[Registration]):
     def check_undo(self, undoing: Undoing) -> None:
         if undoing.row is None:
             raise BusinessRuleError(f"Cette inscription n’existe plus. {reinstating.REGISTER_AGAIN}.")
+        if _is_registered_again(undoing.row):
+            return
         if undoing.result["is_credited"]:
             raise BusinessRuleError(
                 f"Un avoir a été établi. {reinstating.REGISTER_AGAIN}, puis facturez de nouveau la place."
@@ -176,6 +184,8 @@ class CancelSeat(Outcome[Registration]):
         reinstating.check_can_reinstate(undoing.row, undoing.result["state"])
 
     def undo(self, undoing: Undoing) -> None:
+        if _is_registered_again(undoing.row):
+            return
         result = undoing.result
         reinstating.reinstate(
             registration=undoing.row, state=result["state"], seat=result["seat"], user=undoing.user
@@ -214,8 +224,9 @@ class WithdrawSeat(CancelSeat):
         super().check_undo(undoing)
 
     def undo(self, undoing: Undoing) -> None:
-        super().undo(undoing)
-        undoing.restore_rows()
+        if not _is_registered_again(undoing.row):
+            super().undo(undoing)
+            undoing.restore_rows()
 
 
 class PassSeat(Outcome[Registration]):
@@ -317,4 +328,5 @@ class KeepMembersPrice(Keep):
         return row.ticket_type is not None and row.ticket_type.is_for_members
 
     def get_details(self, row: Registration, change: Change) -> list[str]:
-        return [f"Le prix convenu ({euros(row.agreed_price)}) ne change pas, sauf avec « Corriger »."]
+        price = euros(row.agreed_price)
+        return [f"Le prix convenu ({price}) ne change pas, sauf avec « Modifier l’inscription »."]

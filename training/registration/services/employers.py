@@ -70,7 +70,7 @@ def follow_holder(
     registration = lock_and_reload(registration)
     if is_bound_to_employer(registration, left_ids):
         raise BusinessRuleError(
-            "Cette place a été commandée ou facturée : changez son payeur avec « Corriger »."
+            "Cette place a été commandée ou facturée : changez son payeur avec « Modifier l’inscription »."
         )
     if get_paying_employer(registration, left_ids):
         correct_fee(fee=registration.fee, user=user, **dict.fromkeys(PAYER_DETAIL_FIELDS, ""))
@@ -97,7 +97,9 @@ def pass_to_absorber(*, registration: Registration, absorber: Organisation, user
     registration = lock_and_reload(registration)
     if payer := get_paying_employer(registration, [registration.organisation_id or 0]):
         if payer.invoice_lines:
-            raise BusinessRuleError("Cette place est déjà facturée : changez son payeur avec « Corriger ».")
+            raise BusinessRuleError(
+                "Cette place est déjà facturée : changez son payeur avec « Modifier l’inscription »."
+            )
         details = {"siret": absorber.siret or "", "billed_to": ""}
         order = registration.order
         # Once its first line has passed, the order's own payer has too.

@@ -136,6 +136,9 @@ def test_cancelled_seat_is_credited_and_offered_and_then_cannot_be_taken_back(se
     assert set(sent("cancelled", "Aubry") + sent("offered", "Brun")) <= set(effects.emails)
     [step] = cancel_event(event=event, user=manager)
     assert "Inscrire une personne" in step.refusal
+    update(waiting, person=seat.person)  # She is registered again, as the message advises.
+    assert cancel_event(event=event, user=manager) == []
+    assert list_states(seat) == ["cancelled"]
 
 
 def test_undone_death_gives_the_free_seat_back_with_its_claims(seat):
