@@ -80,7 +80,7 @@ class EndRepresentation(TermsOutcome):
         details = [f"{row.organisation} : plus de représentant titulaire."]
         fallback = get_fallback_recipients([row.organisation_id]).get(row.organisation_id)
         if fallback is None or row.person.emails.filter(address__iexact=fallback.address).exists():
-            details.append("Le réseau n’aura plus aucune adresse où lui écrire : ajoutez-lui un contact.")
+            details.append("Le réseau ne pourra plus écrire à cette organisation : ajoutez-lui un contact.")
         return details
 
     def get_told(self, row: Representative, change: Change) -> list[Person]:

@@ -45,7 +45,7 @@ class ReplaceAddress(Outcome[Person]):
             details.append("Les liens envoyés à l’ancienne adresse ne fonctionnent plus.")
         if sign_in.opens_account(row.user, former):
             details.append(
-                "La nouvelle adresse ouvre son compte à la place de l’ancienne. Ses sessions sont fermées."
+                "La nouvelle adresse ouvre son compte à la place de l’ancienne. Il faudra se reconnecter."
             )
         elif services.will_sign_in(row, former, address):
             details.append("La nouvelle adresse ouvre aussi son compte.")

@@ -14,7 +14,7 @@ from cms.core.cleaners import canonical_email
 from cms.core.errors import BusinessRuleError
 
 CHECK_IDENTITY_ADVICE = (
-    "Assurez-vous que la demande vient bien d’elle : cette adresse permettra d’agir en son nom."
+    "Assurez-vous que la demande vient bien de la personne : cette adresse permettra d’agir en son nom."
 )
 
 
