@@ -17,6 +17,7 @@ from association.life_events.registry import get_event_type
 from cms.core import audit
 from cms.core.dated import check_not_future, today
 from cms.core.errors import BusinessRuleError
+from cms.core.modules import is_permission_available
 from cms.mail.corrections import collect_messages
 
 if TYPE_CHECKING:
@@ -125,9 +126,20 @@ def apply_due_events() -> None:
 
 
 def drop_settled_tasks(event: LifeEvent) -> None:
-    """Delete the tasks of an event whose rows need no decision any more."""
+    """Cancel the tasks whose rows need no decision any more. Those of a module that is off wait."""
     open_ids = [step.pk for step, _ in get_tasks(event, None)]
-    event.steps.filter(state=Step.State.TO_DECIDE).exclude(pk__in=open_ids).delete()
+    gone = event.steps.filter(state=Step.State.TO_DECIDE).exclude(pk__in=open_ids)
+    settled_ids = [step.pk for step in gone if is_permission_available(step.permission)]
+    gone.filter(pk__in=settled_ids).update(state=Step.State.UNDONE)
+
+
+def reopen_tasks(cancelled: LifeEvent) -> None:
+    """Bring back the tasks of the record's other events, if the cancelled one had ended their rows."""
+    side = "person" if cancelled.kind in PERSON_EVENTS else "organisation"
+    others = LifeEvent.objects.filter(**{side: cancelled.record}).exclude(state=LifeEvent.State.CANCELLED)
+    for event in others.filter(steps__state=Step.State.UNDONE).distinct():
+        event.steps.filter(state=Step.State.UNDONE).update(state=Step.State.TO_DECIDE)
+        drop_settled_tasks(event)
 
 
 @transaction.atomic

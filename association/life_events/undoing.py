@@ -60,6 +60,7 @@ def cancel_event(*, event: LifeEvent, user: User | None) -> list[Step]:
             _undo_or_leave(step, changes[step.part], user)
     message_ids = [pk for step in steps if step.state == Step.State.UNDONE for pk in step.message_ids]
     correct_messages(message_ids, told={notice.address for notice in notices}, user=user)
+    services.reopen_tasks(event)
     audit.record(event, "life_events.cancel", user=user)
     return [step for step in steps if step.state == Step.State.REMAINS]
 

@@ -12,7 +12,6 @@ from association.involvements.events import Change, EventKind
 from association.involvements.registry import get_all_involvements
 from association.life_events.models import LifeEvent, Step
 from association.life_events.plans import get_held_rows, get_reading
-from association.life_events.services import record_event
 from association.people.models import Person, User
 from association.people.services import staff
 from association.people.services.emails import (
@@ -31,11 +30,6 @@ from cms.mail.services import cancel
 #: The code of the event's action that marks the person as departed. Its result has their last address.
 DEPARTURE_ACTION = "depart"
 RETURN_TEMPLATE = "association/people/emails/departure_undone.html"
-
-
-def record_departure(*, person: Person, reason: str, on: date, user: User | None = None) -> LifeEvent:
-    """Enter a death or a retirement, with the usual outcomes. `reason` is a `Person.DepartureReason`."""
-    return record_event(event=LifeEvent(kind=get_departure_kind(reason), person=person, on=on), user=user)
 
 
 def get_departure_kind(reason: str) -> EventKind:

@@ -9,13 +9,13 @@ from association.membership.representatives.services import notify_holders_of_ch
 from association.membership.services.memberships import resign
 from association.merging.services.merging import merge
 from association.people.models import Person
-from association.people.services.departures import record_departure
 from tests import factories
 from tests.association.governance.factories import (
     create_college,
     create_deputy,
     create_member,
 )
+from tests.association.life_events.helpers import record_departure
 from tests.association.people.departures import cancel_departure
 from tests.cms.mail.helpers import get_emails_to
 from tests.shared_fixtures import shared_fixture

@@ -7,7 +7,6 @@ import pytest
 from association.groups.services import meetings
 from association.groups.services.meeting_emails import get_group_organiser
 from association.groups.services.roles import roles
-from association.people.services.departures import record_departure
 from cms.core.errors import BusinessRuleError
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
@@ -15,6 +14,7 @@ from cms.imports.undo import undo
 from cms.mail.invitations import get_network_organiser
 from cms.mail.models import Message, State
 from tests.association.groups.helpers import create_planned_meeting, get_group_emails, in_days
+from tests.association.life_events.helpers import record_departure
 from tests.association.people.departures import cancel_departure
 from tests.calendar_client import CalendarClient
 from tests.cms.imports.helpers import upload

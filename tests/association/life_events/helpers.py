@@ -6,6 +6,7 @@ from association.involvements.events import PERSON_EVENTS
 from association.life_events.models import LifeEvent
 from association.life_events.plans import plan_event
 from association.life_events.services import Choice, record_event
+from association.people.services.departures import get_departure_kind
 from cms.core.dated import today
 from tests.factories import UserFactory
 
@@ -32,3 +33,8 @@ def create_user(*permissions):
     codenames = ["access_admin", *(permission.partition(".")[2] for permission in permissions)]
     user.user_permissions.set(Permission.objects.filter(codename__in=codenames))
     return user
+
+
+def record_departure(*, person, reason, on, user=None):
+    """Enter a death or a retirement, with the usual outcomes. `reason` is a `Person.DepartureReason`."""
+    return record_event(event=build_event(get_departure_kind(reason), person, on=on), user=user)

@@ -4,7 +4,16 @@ import pytest
 
 from association.life_events.models import LifeEvent, Step
 from association.life_events.registry import get_event_type
-from association.life_events.services import Choice, apply_due_events, decide, get_tasks, record_event
+from association.life_events.services import (
+    Choice,
+    apply_due_events,
+    decide,
+    drop_settled_tasks,
+    get_tasks,
+    record_event,
+    reopen_tasks,
+)
+from association.life_events.undoing import cancel_event
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests.association.life_events.helpers import build_event, enter_event
@@ -92,6 +101,20 @@ def test_task_goes_once_its_row_was_dealt_with_elsewhere(simple_event, person):
     deleted.delete()
     apply_due_events()
     assert [step.row_id for step in event.steps.filter(state=Step.State.TO_DECIDE)] == [kept.pk]
+
+
+def test_task_comes_back_when_the_event_that_ended_its_row_is_cancelled(simple_event, person):
+    post = create_affiliation(person, function="à décider")
+    first = enter_event(simple_event, person)
+    manager = UserFactory(is_superuser=True)
+    mistake = enter_event(
+        simple_event, person, user=manager, choose={"post": Choice("pass", PersonFactory())}
+    )
+    drop_settled_tasks(first)
+    reopen_tasks(mistake)
+    assert not first.steps.filter(state=Step.State.TO_DECIDE).exists()
+    cancel_event(event=mistake, user=manager)
+    assert [item.row for _, item in get_tasks(first, None)] == [post]
 
 
 def test_planned_event_writes_its_dates_at_once_and_the_rest_on_its_day(simple_event, person):

@@ -10,7 +10,6 @@ from association.merging.services.plan import plan_merge
 from association.merging.services.undoing import undo
 from association.people.models import Person, PersonEmail
 from association.people.services.account_linking import link_by_verified_address
-from association.people.services.departures import record_departure
 from association.people.services.emails import add_email
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
@@ -18,6 +17,7 @@ from cms.mail.services import queue_raw_email
 from newsletter.audiences.services import links as newsletter_links
 from newsletter.issues.models import Newsletter
 from tests import factories
+from tests.association.life_events.helpers import record_departure
 from tests.newsletter.footer_tokens import make_recipient_token
 from tests.training import factories as training_factories
 from tests.training.conftest import site as site

@@ -7,11 +7,12 @@ from django.core import signing
 from django.urls import reverse
 
 from association.people.models import Person, PersonEmail
-from association.people.services import departures, email_verification, emails
+from association.people.services import email_verification, emails
 from association.people.services.email_verification import EmailVerificationLink
 from cms.imports.confirmation import confirm
 from cms.mail.models import Message
 from tests import factories
+from tests.association.life_events.helpers import record_departure
 from tests.association.people.accounts.helpers import reauthenticate
 from tests.cms.backoffice.helpers import get_edit_data
 from tests.cms.imports.helpers import upload
@@ -145,9 +146,7 @@ def test_changing_preferred_email_requires_reauthentication(client, anne):
 
 
 def record_test_departure(person):
-    return departures.record_departure(
-        person=person, reason=Person.DepartureReason.values[-1], on=factories.today()
-    )
+    return record_departure(person=person, reason=Person.DepartureReason.values[-1], on=factories.today())
 
 
 def test_departure_does_not_cancel_email_change_warning():

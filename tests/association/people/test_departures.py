@@ -14,7 +14,6 @@ from association.merging.services.merging import merge
 from association.people.merging import get_merge_obstacles
 from association.people.models import Person
 from association.people.services.affiliations import begin_affiliation
-from association.people.services.departures import record_departure
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message, State
@@ -24,6 +23,7 @@ from newsletter.audiences.services.preferences import get_subscriber_preferences
 from newsletter.issues.models import Newsletter
 from tests import factories
 from tests.association.governance import factories as governance_factories
+from tests.association.life_events.helpers import record_departure
 from tests.association.people.departures import cancel_departure
 from tests.training.conftest import site as site
 from tests.training.factories import create_session, get_president_pk

@@ -12,10 +12,10 @@ from association.life_events.undoing import cancel_event, correct_event
 from association.people.models import Affiliation
 from association.people.moves import build_post_end
 from association.people.services.affiliations import begin_affiliation, transfer_affiliation
-from association.people.services.departures import get_email_before_departure, record_departure
+from association.people.services.departures import get_email_before_departure
 from cms.core.errors import BusinessRuleError
 from cms.privacy.subjects import Subject
-from tests.association.life_events.helpers import build_event, enter_event
+from tests.association.life_events.helpers import build_event, enter_event, record_departure
 from tests.association.people.services.helpers import ADDRESS_CHANGED, NOTICE, reload
 from tests.association.row_factories import create_representative, days_from_today
 from tests.clock import advance_clock

@@ -14,7 +14,6 @@ from association.people.services import email_verification
 from association.people.services.account_linking import link_by_verified_address
 from association.people.services.declaration_requests import DeclarationLink
 from association.people.services.declarations import declare_interests
-from association.people.services.departures import record_departure
 from association.people.services.email_verification import EmailVerificationLink
 from association.people.services.emails import add_email, remove_email, set_preferred_email
 from association.privacy.services.erasure import erase_person
@@ -27,6 +26,7 @@ from cms.mail.services import cancel
 from observatory.models import Sentinel
 from observatory.sentinels.services import appoint_sentinel
 from tests import factories
+from tests.association.life_events.helpers import record_departure
 from tests.association.people.accounts.helpers import reauthenticate
 from tests.association.people.test_declarations import LINK
 from tests.association.people.test_import_people import EVA, get_error_message

@@ -10,7 +10,6 @@ from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
 from association.people.models import Person, PersonEmail
 from association.people.services.consents import record_consent
-from association.people.services.departures import record_departure
 from association.people.services.emails import add_email, remove_email, set_preferred_email
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
@@ -26,6 +25,7 @@ from newsletter.audiences.services.suppression_list import suppress
 from newsletter.sending.models import Campaign
 from newsletter.sending.services.bounce_suppression import record_delivery_bounce
 from tests import factories
+from tests.association.life_events.helpers import record_departure
 from tests.cms.backoffice.helpers import get_edit_data
 from tests.newsletter.audiences.factories import (
     create_contact,

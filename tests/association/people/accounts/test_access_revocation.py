@@ -4,10 +4,11 @@ import pytest
 from django.contrib.auth.models import Group, Permission
 
 from association.people.models import Person, User
-from association.people.services import departures, invitations
+from association.people.services import invitations
 from association.people.services.staff import close_account, reopen_account
 from cms.backoffice.roles import Role
 from tests import factories
+from tests.association.life_events.helpers import record_departure
 from tests.association.people.departures import cancel_departure
 
 pytestmark = pytest.mark.django_db
@@ -43,7 +44,7 @@ def test_change_user_permission_does_not_open_user_edit_view(client, create_staf
 def test_reverting_death_keeps_account_closed_by_administrator(create_staff_user):
     administrator = create_staff_user(Role.NETWORK_ADMINISTRATOR)
     person = factories.create_person(user=factories.UserFactory())
-    departures.record_departure(person=person, reason=Person.DepartureReason.DIED, on=factories.today())
+    record_departure(person=person, reason=Person.DepartureReason.DIED, on=factories.today())
     close_account(user=reopen_account(user=person.user, by=administrator), by=administrator)
     cancel_departure(person=person)
     assert not User.objects.get(pk=person.user_id).is_active

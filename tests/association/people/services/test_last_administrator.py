@@ -8,12 +8,12 @@ from django.contrib.auth.models import Group, Permission
 from association.people.models import Person, RoleAssignment, User
 from association.people.rules import staff_ranks
 from association.people.services import staff
-from association.people.services.departures import record_departure
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
+from tests.association.life_events.helpers import record_departure
 
 pytestmark = pytest.mark.django_db
 

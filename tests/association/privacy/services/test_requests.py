@@ -4,13 +4,13 @@ import pytest
 from dateutil.relativedelta import relativedelta
 
 from association.people.models import Person, User
-from association.people.services.departures import record_departure
 from association.privacy.backoffice.panels import remaining_mentions_panel
 from association.privacy.models import ErasureRequest
 from association.privacy.services import requests
 from cms.core.errors import BusinessRuleError
 from cms.mail import services as outbox
 from cms.privacy.table_policies import Erasure
+from tests.association.life_events.helpers import record_departure
 from tests.association.people.services.helpers import create_staff, reload
 from tests.association.privacy.services.erasure_helpers import EMAIL, MENTION, OTHER_EMAIL
 from tests.association.privacy.services.factories import DAY, assert_deleted, assert_stored, create_row

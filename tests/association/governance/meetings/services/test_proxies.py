@@ -4,7 +4,6 @@ from django.utils import timezone
 
 from association.governance.meetings.services import proxies
 from association.governance.meetings.services.meeting_emails import ConvocationLink
-from association.people.services.departures import record_departure
 from cms.core.dated import today
 from cms.mail import services as outbox
 from cms.mail.models import Message
@@ -27,6 +26,7 @@ from tests.association.governance.meetings.scenes import (
     set_open,
     update,
 )
+from tests.association.life_events.helpers import record_departure
 from tests.effects import record_effects
 
 

@@ -6,7 +6,6 @@ from association.governance.meetings.services import vote_warnings
 from association.governance.meetings.services.email_batches import send_emails
 from association.governance.meetings.services.meeting_emails import Recipient, get_meeting_recipients
 from association.merging.services.merging import merge
-from association.people.services.departures import record_departure
 from association.privacy.services.erasure import erase_person
 from cms.core.dated import today
 from tests import factories
@@ -28,6 +27,7 @@ from tests.association.governance.meetings.scenes import (
     share_representative,
     update,
 )
+from tests.association.life_events.helpers import record_departure
 from tests.effects import record_effects
 
 
