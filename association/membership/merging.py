@@ -4,6 +4,7 @@ from collections.abc import Collection
 
 from django.urls import reverse
 
+from association.finance.successors import get_mergers
 from association.membership import merged_memberships
 from association.membership.joining.services.applications import APPLICATION_SOURCE
 from association.membership.models import Membership
@@ -108,6 +109,8 @@ def get_merge_obstacles(survivor: Organisation, absorbed: Organisation, values: 
         messages.append(
             "L’adhésion de l’une a été reprise par l’autre : ce sont deux organisations distinctes."
         )
+    elif any({former, successor} == set(both_ids) for former, successor, _ in get_mergers()):
+        messages.append("L’une a été absorbée par l’autre : ce sont deux organisations distinctes.")
     if values["kind"] != LEGAL_ENTITY and Organisation.objects.filter(parent__in=both_ids).exists():
         messages.append("Des sites sont rattachés : la fiche conservée doit rester une entité juridique.")
     if values["parent_id"] and Membership.objects.open().filter(organisation__in=both_ids).exists():

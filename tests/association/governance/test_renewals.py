@@ -191,11 +191,14 @@ def test_office_lasts_until_the_proclamation_like_the_seat(assembly):
     assert office.last_day == today() - timedelta(days=1)
 
 
-@pytest.mark.parametrize("ending", ["lost", "won", "never proclaimed"])
+@pytest.mark.parametrize("ending", ["lost", "won", "won as a deputy", "never proclaimed"])
 def test_office_awaits_the_second_election_in_which_its_holder_stands(assembly, ending):
     seat, office = seat_officer()
     second = resolutions.prepare_election(item=assembly.current_item, seats=[seat_somebody("B").seat])
-    second.candidates.create(person=seat.person, elected=ending == "won")
+    if ending == "won as a deputy":
+        second.candidates.create(person=factories.create_person(), deputy=seat.person, elected=True)
+    else:
+        second.candidates.create(person=seat.person, elected=ending == "won")
     second.candidates.create(person=factories.create_person(), elected=ending == "lost")
     elect(assembly, [seat.seat], factories.create_person())
     assert office in Mandate.objects.active()
@@ -205,6 +208,6 @@ def test_office_awaits_the_second_election_in_which_its_holder_stands(assembly, 
             end_meeting(assembly)
         else:
             elections.proclaim(resolution=second)
-    is_lost = ending != "won"
+    is_lost = not ending.startswith("won")
     assert (office not in Mandate.objects.active(), office in announced) == (is_lost, is_lost)
     assert any("Présidence" in notice for notice in get_end_notices(effects)) == is_lost

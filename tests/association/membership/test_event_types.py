@@ -14,6 +14,7 @@ from association.membership.backoffice.event_forms import AbsorptionForm, Leavin
 from association.membership.leaving.models import Resignation
 from association.membership.services import memberships
 from association.membership.services.directors import get_holder
+from association.merging.services.merging import merge
 from association.organisations.models import Partnership
 from cms.core.errors import BusinessRuleError
 from tests import factories
@@ -262,3 +263,10 @@ def test_absorption_is_refused_by_itself_by_a_closed_organisation_or_by_a_site(h
             absorb(hospital, into)
     form = AbsorptionForm({"into": site.pk, "on": "01/07/2025"}, record=closed, user=None)
     assert list(form.errors) == ["into"]
+
+
+def test_absorbed_organisation_is_no_duplicate_of_its_absorber():
+    centre, absorber = factories.OrganisationFactory.create_batch(2)
+    absorb(centre, absorber, ago(0))
+    with pytest.raises(BusinessRuleError, match="absorbée par l’autre"):
+        merge(model=type(centre), survivor_id=absorber.pk, absorbed_id=centre.pk, user=None)

@@ -111,7 +111,8 @@ def _get_other_board_candidate_ids(election: Resolution, together: Sequence[Reso
         resolution__state=Resolution.State.PREPARED,
         resolution__seats__body__kind=Body.Kind.BOARD,
     )
-    return set(candidates.exclude(resolution__in=together, elected=False).values_list("person", flat=True))
+    tickets = candidates.exclude(resolution__in=together, elected=False).values_list("person", "deputy")
+    return {person_id for ticket in tickets for person_id in ticket if person_id}
 
 
 def _get_spared_offices(meeting: Meeting) -> QuerySet[Mandate]:
