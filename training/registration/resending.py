@@ -1,6 +1,9 @@
 """Sending again the e-mail that tells where a registration stands."""
 
+from datetime import date
 from typing import Any
+
+from django.utils import timezone
 
 from association.involvements.resending import Resend
 from association.people.models import Person
@@ -15,6 +18,10 @@ class ResendRegistration(Resend[Registration]):
 
     def is_awaited(self, row: Registration) -> bool:
         return not row.session.cancelled_on
+
+    def get_last_day(self, row: Registration) -> date | None:
+        ends_at = row.session.ends_at
+        return timezone.localdate(ends_at) if ends_at else None
 
     def send(self, row: Registration, person: Person, user: Any) -> None:
         if row.needs_notification:
