@@ -21,6 +21,7 @@ SITES = {
     "crafted-input": no_database(),
     "crowd": empty_database(needs_postgresql=True, TRUSTED_PROXY_COUNT="1"),
     "import": empty_database(),
+    "life-events": empty_database(test_client=True),
     "newsletter": empty_database(needs_postgresql=True, test_client=True),
     "observatory": empty_database(test_client=True),
     "people": empty_database(test_client=True),

@@ -11,6 +11,7 @@ bench-catalogue: ## Catalogue, register and independence at 10 and at 500 sessio
 bench-crafted-input: ## Texts crafted to be slow to parse, beside ordinary texts of the same length
 bench-crowd: ## 300 people behind one IP address sign in, vote and subscribe
 bench-import: ## The import of 2,000 facilities, beside a bare bulk_create
+bench-life-events: ## A move, and absorptions of 20 and 400 posts: preview, confirmation and undo, beside the record
 bench-newsletter: ## 2,000 e-mails to a fast mail server, beside a bare smtplib loop; « Écrire » to 20 and 2,000
 bench-observatory: ## The activity at 7,000 and 21,000 meetings; their import beside a bare bulk_create
 bench-people: ## People: listing, search, groups and a segment, at 500 and 5,000, beside a bare view
@@ -25,6 +26,7 @@ bench-wordpress: ## The import of a WordPress site of 600 posts and 1,100 files
 # A benchmark gets a throw-away PostgreSQL, unless it runs on the demonstration or needs no database.
 BENCH_DATABASE = .ci/with-postgres
 bench-backoffice bench-crafted-input bench-rush bench-site bench-start: BENCH_DATABASE =
+bench-life-events: ## A move, and absorptions of 20 and 400 posts: preview, confirmation and undo, beside the record
 bench-newsletter: BENCH_DATABASE = FSYNC=on .ci/with-postgres
 
 BENCHMARKS := $(subst _,-,$(basename $(notdir $(wildcard benchmarks/bench_*.py))))

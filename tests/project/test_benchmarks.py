@@ -25,6 +25,7 @@ EXPECTED = {
     "crafted-input": {},
     "crowd": {"refused": 0, "signed_in": 12, "voted": 12, "subscribed": 12},
     "import": {"rows": 20},
+    "life-events": {},
     "newsletter": {"emails": 20},
     "observatory": {},
     "people": {},
