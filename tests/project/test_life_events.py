@@ -6,6 +6,7 @@ restores the rows. A new kind or outcome needs a row in life_events/busy_records
 
 from contextlib import contextmanager
 from dataclasses import replace
+from datetime import timedelta
 from unittest.mock import patch
 
 import pytest
@@ -16,10 +17,12 @@ from association.involvements.events import EventKind
 from association.involvements.registry import get_all_involvements
 from association.life_events.plans import plan_event
 from association.life_events.registry import get_event_type
+from association.life_events.services import record_event
 from cms.documents import pdf
 from tests.association.life_events.helpers import build_event
 from tests.association.membership.rows import reload
 from tests.association.row_factories import days_from_today
+from tests.clock import advance_clock
 from tests.cms.site.search.files import make_pdf
 from tests.project.life_events import busy_records
 from tests.project.life_events.accesses import DELEGATIONS, make_links
@@ -181,6 +184,15 @@ def test_event_keeps_books_documents_and_accesses_right_and_is_undone(kind, cast
     else:
         play_event(kind, cast, trial)
     assert not trial.faults, trial.describe_faults()
+
+
+@pytest.mark.parametrize("kind", [EventKind.EMPLOYER, EventKind.DEATH, EventKind.ABSORPTION])
+def test_event_is_accepted_when_what_was_to_come_on_its_day_has_passed(kind, cast):
+    record, fields = list_scenarios(kind, cast)[0]
+    event = build_event(kind, record, **fields)
+    advance_clock(timedelta(days=90))
+    with without_slow_sequels():
+        assert record_event(event=event, user=cast.user).state == "done"
 
 
 def test_busy_records_hold_a_row_of_every_kind(cast, links, holdings):

@@ -208,7 +208,7 @@ class Convocations(Involvement[Participant]):
         return Participant.objects.on_roll().filter(meeting__state__in=states, meeting__is_consultation=False)
 
     def get_held_filter(self, change: Change) -> Q:
-        return Q(meeting__starts_at__date__gte=change.on)
+        return Q(meeting__starts_at__date__gte=change.on, meeting__ends_at__gt=timezone.now())
 
     def describe(self, row: Participant, reading: Reading) -> Sentence:
         kind = "Invitation" if row.is_guest else "Convocation"

@@ -76,4 +76,5 @@ def absorb_member(drill: Drill) -> None:
     payment = {"amount": round(call.total / 2, 2), "means": "cheque", "reference": drill.values.digits(7)}
     drill.as_role(Role.ACCOUNTANT).submit(url("invoice:payer", call), payment)
     book(drill, f"REMISE CHEQUE {payment['reference']} {call.number}", payment["amount"])
-    enter_event(secretary, membership.organisation, EventKind.ABSORPTION, {"into": absorber})
+    merger = {"into": absorber, "on": drill.today + timedelta(days=1)}
+    enter_event(secretary, membership.organisation, EventKind.ABSORPTION, merger)

@@ -48,6 +48,8 @@ def check_seats_taken(drill: Drill) -> None:
             "the registrations": sum(row["Statut"] in SEATED for row in rows) + unnamed,
             "the session's record": _read_seats_bars(record, unnamed),
         }
+        if session.course.sessions.filter(starts_at=session.starts_at).count() > 1:
+            del taken["the sessions"]  # Their export does not tell apart two that start together.
         compare_values(drill, Figure.SEATS_TAKEN, f"session {session.pk}", taken)
 
 
