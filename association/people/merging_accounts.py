@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
+from typing import cast
 
 from django.contrib.contenttypes.models import ContentType
 from django.db.models import QuerySet
@@ -266,7 +267,7 @@ def check_account_takeover(owner: Person, other: Person) -> list[ConflictNotice 
             )
         ]
     verified = other.emails.exclude(verified_at=None).values_list("address", flat=True)
-    openers = [] if other.user_id or has_staff_access(owner.user) else verified
+    openers = [] if other.user_id or has_staff_access(cast(User, owner.user)) else verified
     return [
         ConflictNotice(
             f"Le compte {owner.user.email} aura tous les accès des deux fiches. Aucune adresse commune ne "

@@ -1,5 +1,7 @@
 """The back-office list, form and detail page of courses (« Formations »)."""
 
+from typing import cast
+
 import django_filters
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -257,8 +259,8 @@ class CourseEditView(EventScopeEditView):
         return super().get(request, *args, **kwargs)
 
     def save_instance(self) -> Course:
-        with warn_of_vacated_rows(self.request, self.object):
-            return super().save_instance()
+        with warn_of_vacated_rows(self.request, cast(Course, self.object)):
+            return cast(Course, super().save_instance())
 
 
 class CourseViewSet(EventScopeViewSet):
