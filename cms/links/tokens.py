@@ -18,6 +18,10 @@ from cms.security.keys import make_short_hashes, matches_any_signature
 MAX_REQUEST_DURATION = timedelta(minutes=2)
 #: The purpose of the revocations that end a person's links that name no address. Their target is the person.
 UNBOUND_LINKS = "unbound"
+#: How many values every token holds.
+REQUIRED_LENGTH = 4
+#: The next values of most tokens: no recovery and no data. They are left out, to keep links short.
+USUAL_ENDING: list[Any] = [0, None]
 
 
 class Person(Protocol):
@@ -143,6 +147,8 @@ class PersonalLink[Target: Model]:
             self._get_recovery_timestamp(),
             self.get_data(),
         ]
+        if payload[REQUIRED_LENGTH:] == USUAL_ENDING:
+            del payload[REQUIRED_LENGTH:]
         return self._get_signer().sign_object(payload)
 
     @property
@@ -174,7 +180,8 @@ class PersonalLink[Target: Model]:
     @classmethod
     def load_payload(cls, payload: list[Any]) -> Self | None:
         """Return the link of a token whose signature is verified, or None if the link has ended."""
-        target_id, recipient_id, timestamp, email_hash, known_recovery, data = payload
+        target_id, recipient_id, timestamp, email_hash = payload[:REQUIRED_LENGTH]
+        known_recovery, data = payload[REQUIRED_LENGTH:] or USUAL_ENDING
         issued_at = datetime.fromtimestamp(timestamp, UTC)
         if cls.max_age is not None and timezone.now() - issued_at > cls.max_age:
             return None
