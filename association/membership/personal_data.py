@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from django.db.models import Q
 
 from association.membership.document_kinds import YEAR_STATEMENT
@@ -18,10 +16,6 @@ from cms.privacy.table_policies import (
     declare_no_personal_data,
     declare_table,
 )
-
-if TYPE_CHECKING:
-    pass
-
 
 #: The policy for records of what an organisation did through a person acting on its behalf.
 ASSOCIATION_RECORD_POLICY = {
