@@ -68,9 +68,12 @@ def test_erased_candidate_without_a_first_name_leaves_the_audit_log(held):
     assert [entry.values for entry in entries] == [{"candidate": [None, "Alix de Hôpitaux 2"]}]
 
 
-def test_erased_candidate_blocks_ballot_and_cannot_get_a_seat(held):
-    erased = add_candidate(held, "Hôpitaux 1").person
+def test_erased_candidate_is_withdrawn_or_else_blocks_ballot_and_cannot_get_a_seat(held):
+    candidate = add_candidate(held, "Hôpitaux 1")
+    erased = candidate.person
     erase_person(person=erased)
+    assert get_remaining_options(held) == []
+    candidate.save()  # An erasure during a ballot, or in version 1.2, leaves the candidacy.
     with pytest.raises(BusinessRuleError, match="retirez d’abord cette candidature"):
         hold_round(held)
     with pytest.raises(BusinessRuleError, match=", aucun siège ne peut lui être attribué"):

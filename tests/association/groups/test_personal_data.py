@@ -4,8 +4,9 @@ from datetime import timedelta
 
 import pytest
 
-from association.groups.models import GroupRole, JoinRequest
-from association.groups.personal_data import end_roles, get_subject_meetings
+from association.groups.models import JoinRequest
+from association.groups.personal_data import get_subject_meetings
+from association.privacy.services.endings import end_all_held_by
 from cms.privacy.retention import get_retention_rules
 from cms.privacy.subjects import Subject
 from tests import factories
@@ -38,7 +39,8 @@ def test_erasure_deletes_a_role_that_starts_today_and_leaves_past_ends_alone():
     group = create_role(start_on=in_days(0)).group
     create_role(group, end_on=in_days(-9))
     create_role(group)
-    end_roles(GroupRole.objects.all(), Subject())
+    for role in group.roles.all():
+        end_all_held_by(role.person, None)
     assert sorted(group.roles.values_list("end_on", flat=True)) == [in_days(-9), in_days(0)]
 
 

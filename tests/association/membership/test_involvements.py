@@ -70,7 +70,7 @@ def test_resignation_to_come_is_held_and_its_letter_is_for_managers(administrato
     assert "Démission" not in str(read_thread(clinic, administrator, "membership_event"))
     (held,) = read_held(clinic, administrator, "membership_event")
     assert held.startswith("Démission | À venir | Dernier jour d’adhésion")
-    assert "Léa Roux" in held and held.endswith("Télécharger la lettre")
+    assert "Léa Roux" in held and held.endswith("Télécharger la lettre | Remplacer la lettre")
     (held,) = read_held(clinic, reader, "membership_event")
     assert "Léa Roux" not in held and "lettre" not in held
 

@@ -11,7 +11,7 @@ from association.membership.joining.personal_data import (
 )
 from association.membership.joining.rules.applications import ERASED_CONTACT_EMAIL
 from association.membership.models import Application, ChangeProposal, Representative
-from association.membership.personal_data import end_representations
+from association.privacy.services.endings import end_all_held_by
 from cms.privacy.retention import get_retention_rules
 from cms.privacy.subjects import Subject
 from tests import factories
@@ -38,7 +38,8 @@ def test_erasure_ends_the_current_terms_today_and_deletes_those_that_have_not_ru
     hospital = factories.OrganisationFactory()
     for period in ({}, {"end_on": ago(5)}, {"start_on": ago(0)}):
         create_term(hospital, kind="deputy", **period)
-    end_representations(Representative.objects.all(), Subject())
+    for term in Representative.objects.all():
+        end_all_held_by(term.person, None)
     assert set(hospital.representatives.values_list("start_on", "end_on")) == {
         (SINCE, ago(0)),
         (SINCE, ago(5)),

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 from django.utils.html import strip_tags
 
+from association.involvements.events import EventKind
 from association.involvements.registry import Line
 from association.involvements.story import Story
 from association.people.models import Affiliation, Person, PersonEmail
@@ -92,7 +93,11 @@ def test_post_offers_the_actions_that_its_state_and_the_role_allow(administrator
     add_post(person, hospital, function="C", end_on=today() + timedelta(days=9))
     posts = get_held(person, administrator, "post")
     assert [len(post.actions) for post in posts] == [2, 3, 0]
-    assert all(action.url.endswith(f"?poste={second.pk}") for action in posts[1].actions)
+    assert [action.url.partition("?")[2] for action in posts[1].actions] == [
+        f"evenement={EventKind.FUNCTION}&post={second.pk}",
+        f"poste={second.pk}",
+        f"evenement={EventKind.POST_END}&post={second.pk}",
+    ]
     assert not any(
         post.actions for post in get_held(person, create_staff_user(Role.TRAINING_MANAGER), "post")
     )

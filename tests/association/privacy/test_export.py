@@ -63,7 +63,7 @@ def test_export_lists_every_table_with_purpose_and_content(fixture):
         "care.DirectoryContact", "governance.DeclarationFile",
         "observatory.Extract", "observatory.Edition", "observatory.Bulletin",
         "observatory.Sentinel", "observatory.Answer", "steering.Acknowledgement",
-        "registration.FeedbackInvitation",
+        "registration.FeedbackInvitation", "life_events.LifeEvent", "life_events.Step",
     }  # fmt: skip
 
 

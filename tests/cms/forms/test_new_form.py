@@ -88,7 +88,9 @@ def test_view_that_prefills_its_own_form_merges_it():
             if re.search(r"\b(initial|instance)=", source) and not re.search(r"merge(_edits)?\(", source):
                 without_merge.add(view.__name__)
     # A request to join, an application and a signature are new records, which only their author writes.
+    # The address corrected on an order is a single field, so there is nothing to merge it with.
     assert without_merge == {
+        "OrderView",
         "JoinRequestView",
         "SubmitApplicationView",
         "CorrectApplicationView",

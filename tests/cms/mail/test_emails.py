@@ -15,7 +15,6 @@ from cms.mail.rendering import render_email
 FOLDER = Path(settings.BASE_DIR) / "templates"
 BASE = "cms/mail/emails/base.html"
 PARTS = {
-    BASE,
     "cms/mail/emails/button.html",
     "cms/mail/emails/personal_button.html",
     "association/finance/emails/how_to_pay.html",
@@ -37,8 +36,10 @@ PARTS = {
     "training/registration/emails/price.html",
     "cms/mail/emails/terms_noted.html",
 }
+#: The layouts that several e-mails share. Each of those has its own subject.
+LAYOUTS = {BASE, "training/registration/emails/speaker_base.html"}
 ALL = sorted(str(path.relative_to(FOLDER)) for path in FOLDER.glob("**/emails/**/*.html"))
-MESSAGES = [name for name in ALL if name not in PARTS]
+MESSAGES = [name for name in ALL if name not in PARTS | LAYOUTS]
 LINK = "http://testserver/compte/lien/cle-4f/"
 #: The template context of the account and people e-mails.
 CONTEXT = {
@@ -63,6 +64,8 @@ CONTEXT = {
     "roles": ["Communication", "Formations"],
     "role": "Communication",
     "last_day": date(2027, 3, 2),
+    "on": date(2027, 3, 3),
+    "offices": ["Siège au conseil d’administration"],
     "by": "Hugo Petit",
     "provider": SimpleNamespace(name="Compte professionnel"),
     "purpose": "Droit à l’image",
@@ -173,6 +176,13 @@ def test_demo_notice_appears_in_both_parts(settings):
 def test_every_email_uses_base_layout(name):
     source = (FOLDER / name).read_text()
     extended = re.match(r'{% extends "(.+)" %}', source)[1]
-    assert extended in (BASE, *MESSAGES)
-    assert extended != BASE or "{% block subject %}" in source
+    assert extended in (*LAYOUTS, *MESSAGES)
+    assert extended not in LAYOUTS or "{% block subject %}" in source
+    assert "<h1" not in source
+
+
+@pytest.mark.parametrize("name", sorted(LAYOUTS - {BASE}))
+def test_shared_layout_extends_the_base(name):
+    source = (FOLDER / name).read_text()
+    assert source.startswith(f'{{% extends "{BASE}" %}}')
     assert "<h1" not in source

@@ -138,3 +138,10 @@ def test_link_works_for_current_officers_only(director):
     assert services.OfficerDetailsLink.load(services.OfficerDetailsLink(director.person).token)
     assert list(services.OfficerDetailsLink.get_queryset()) == [director.person]
     assert former not in services.OfficerDetailsLink.get_queryset()
+
+
+def test_one_officer_is_asked_for_their_details(director):
+    with record_effects() as effects:
+        services.request_details(director.person, None)
+    assert effects.emails == [("governance.officer_details", "adam@membres.invalid")]
+    assert effects.actions == ["governance.request_officer_details"]

@@ -6,7 +6,7 @@ import pytest
 from django.core.files.base import ContentFile
 
 from association.membership.leaving.models import Resignation
-from association.membership.leaving.services import attach_letter, record_resignation
+from association.membership.leaving.services import attach_letter, forget_resignation, record_resignation
 from cms.core.errors import BusinessRuleError
 from tests.association.finance.rows import ago
 from tests.association.membership.rows import create_membership, reload
@@ -51,3 +51,13 @@ def test_letter_of_a_withdrawn_resignation_is_not_shown_as_that_of_a_later_one()
     advance_clock(timedelta(days=1))
     record_resignation(membership=member, received_on=ago(0), on=ago(0))
     assert not Resignation.objects.get().letter
+
+
+@pytest.mark.parametrize(("letter", "is_kept"), [("", False), ("lettre.pdf", True)])
+def test_resignation_that_is_taken_back_is_kept_only_for_its_letter(letter, is_kept):
+    member = create_membership()
+    Resignation.objects.create(membership=member, received_on=ago(2), effective_on=ago(0), letter=letter)
+    with record_effects() as effects:
+        forget_resignation(membership=member)
+    assert Resignation.objects.exists() == is_kept
+    assert (effects.actions, effects.emails) == ([], [])

@@ -359,3 +359,14 @@ def test_only_the_unused_links_of_those_who_no_longer_represent_the_member_are_r
     services.revoke_stale_signing_links([member.organisation_id for member in members if member != elsewhere])
     assert [member for member in members if reload(links[member]).revoked_at] == [stale]
     assert reload(revoked).revoked_at == revoked.revoked_at
+
+
+def test_revoked_signing_link_works_again_unless_a_newer_one_replaced_it():
+    alone, replaced = (
+        create_link(create_membership("admitted"), revoked_at=timezone.now()) for _ in range(2)
+    )
+    create_link(replaced.membership)
+    with record_effects() as effects:
+        services.reopen_signing_links([alone.pk, replaced.pk])
+    assert (reload(alone).revoked_at, reload(replaced).revoked_at) == (None, replaced.revoked_at)
+    assert (effects.actions, effects.emails) == ([], [])

@@ -259,3 +259,26 @@ def test_form_asks_whether_a_director_on_file_leaves_their_post(hospital):
 def test_holder_is_not_guessed_to_be_the_director_with_another_post(hospital, director, function, is_guessed):
     director.affiliations.update(function=function)
     assert directors.guess_director(hospital) == (director if is_guessed else None)
+
+
+def test_representation_passes_to_the_director_and_one_email_says_so(hospital, director):
+    paul = factories.create_person(email="paul@ch.invalid")
+    with record_effects() as effects:
+        directors.hand_over_representation(
+            organisation=hospital, director=paul, predecessor=director, on=DAY, user=None
+        )
+    terms = hospital.representatives.order_by("pk").values_list("person", "kind", "start_on", "end_on")
+    assert list(terms) == [(director.pk, "holder", SINCE, DAY), (paul.pk, "holder", DAY, None)]
+    assert (effects.actions, effects.emails) == (
+        ["membership.end_representative", "membership.designate"],
+        [("membership.representatives_changed", ANNE)],
+    )
+
+
+def test_mailbox_passes_to_its_new_reader_as_their_preferred_address(director):
+    paul = factories.create_person(email="paul@ch.invalid")
+    with record_effects() as effects:
+        directors.pass_mailbox(address=ANNE, former=director, reader=paul, is_preferred=True, user=None)
+    assert (reload(director).preferred_email, reload(paul).preferred_email) == (None, ANNE)
+    assert effects.actions == ["people.remove_email", "people.add_email", "people.prefer_email"]
+    assert effects.emails == [("people.address_changed", "paul@ch.invalid")]

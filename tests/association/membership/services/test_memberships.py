@@ -259,3 +259,21 @@ def test_territorial_network_is_logged_only_if_it_changes(member):
         for _ in range(2):
             memberships.set_territorial_network(membership=member, territorial_network="Onco 81")
     assert (reload(member).territorial_network, effects.actions) == ("Onco 81", ["membership.note_network"])
+
+
+def test_withdrawn_end_gives_back_the_status_and_the_college(member):
+    memberships.resign(membership=member, on=ago(5))
+    with record_effects() as effects:
+        memberships.withdraw_end(ending=member.events.get(kind=EventKind.RESIGNATION))
+    assert (reload(member).status, reload(member).ended_on) == (Status.ACTIVE, None)
+    assert get_periods(member) == [(SINCE, None)]
+    assert (effects.actions, effects.emails) == (["membership.withdraw_end"], [])
+
+
+def test_former_college_goes_on_in_place_of_a_withdrawn_one(member):
+    for days in (5, 2):
+        memberships.change_college(membership=member, college=CollegeFactory(), on=ago(days))
+    with record_effects() as effects:
+        memberships.withdraw_college_change(period=member.college_periods.get(start_on=ago(5)))
+    assert get_periods(member) == [(SINCE, ago(2)), (ago(2), None)]
+    assert (effects.actions, effects.emails) == (["membership.withdraw_college_change"], [])

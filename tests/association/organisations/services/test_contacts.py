@@ -3,7 +3,12 @@
 import pytest
 
 from association.organisations.models import OrganisationContact
-from association.organisations.services.contacts import add_contact, set_billing_email
+from association.organisations.services.contacts import (
+    add_contact,
+    set_billing_email,
+    set_contact_email,
+    set_general_email,
+)
 from tests.effects import record_effects
 from tests.factories import OrganisationFactory
 from tests.shared_fixtures import shared_fixture
@@ -67,3 +72,31 @@ def test_first_billing_address_becomes_a_contact(hospital):
     set_billing_email(organisation=clinic, email=NEW)
 
     assert read_contacts(clinic, "role", "email", "sort_order") == [("billing", NEW, 0)]
+
+
+@pytest.mark.parametrize(
+    ("email", "rows", "action"),
+    [
+        (NEW, [(NEW, "Paul")], "change_contact"),
+        (FIRST.upper(), [], "remove_contact"),
+        ("", [], "remove_contact"),
+    ],
+)
+def test_contact_takes_an_address_or_goes_if_its_role_has_it_already_or_gets_none(
+    hospital, email, rows, action
+):
+    contact = OrganisationContact.objects.get(email=SECOND)
+    with record_effects() as effects:
+        set_contact_email(contact=contact, email=email, name="Paul", user=None)
+    assert read_contacts(hospital, "email", "name") == [(FIRST, "Éva"), (FIRST, "Éva"), *rows]
+    assert (effects.actions, effects.emails) == ([f"organisations.{action}"], [])
+
+
+@pytest.mark.parametrize("email", [NEW, ""])
+def test_general_address_is_replaced_or_removed(email):
+    organisation = OrganisationFactory(email=FIRST)
+    with record_effects() as effects:
+        set_general_email(organisation=organisation, email=email, user=None)
+    organisation.refresh_from_db()
+    assert organisation.email == email
+    assert (effects.actions, effects.emails) == (["wagtail.edit"], [])

@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from association.involvements.events import EventKind
 from association.life_events.undoing import cancel_event, correct_event
+from association.people.addresses.services import replace_address
 from association.people.models import PersonEmail
 from association.people.personal_calendar.services import CalendarFeedLink
 from association.people.services.declaration_requests import DeclarationLink, request_declaration
@@ -213,3 +214,13 @@ def test_correcting_a_typing_mistake_tells_the_lost_mailbox_nothing_of_the_perso
         if message.address == OLD:
             assert message.kind in (NOTICE, ADDRESS_CHANGED)
             assert person.last_name not in message.html
+
+
+def test_second_address_is_replaced_and_the_preferred_one_stays(office):
+    person = factories.create_person(email=OTHER)
+    add_address(person, OLD)
+    with record_effects() as effects:
+        replace_address(person=person, former=OLD, address=NEW, user=office)
+    assert get_addresses(person) == {OTHER: True, NEW: False}
+    assert effects.actions == ["people.revoke_calendar", "people.replace_email"]
+    assert effects.emails == [(ADDRESS_CHANGED, OLD)]

@@ -13,6 +13,7 @@ from association.people.services.account_detaching import (
     release_mailbox,
     remove_compromised_email,
     secure_reclaimed_person,
+    unpublish_profile,
 )
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
@@ -207,3 +208,13 @@ def test_reliable_address_replaces_a_released_one_although_a_third_party_gave_th
     release_mailbox(person=person, address=OFFICE)
 
     assert get_addresses(person) == {HIS: False, HERS: True}
+
+
+def test_profile_is_taken_off_the_site():
+    profile = PublicProfile.objects.create(person=create_person(), published=True)
+
+    with record_effects() as effects:
+        unpublish_profile(profile)
+
+    assert not reload(profile).published
+    assert (effects.actions, effects.emails) == ([], [])

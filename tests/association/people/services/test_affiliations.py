@@ -218,3 +218,42 @@ def test_confirmation_may_be_past_but_not_future(post):
         affiliations.confirm_affiliations(person=post.person, on=days_from_today(1))
 
     assert reload(post.person).profile_confirmed_on == days_from_today(-3)
+
+
+def test_post_that_is_left_ends_or_is_deleted_if_it_has_not_started(post):
+    coming = begin(post, 3)
+
+    with record_effects() as effects:
+        for row in (post, coming):
+            affiliations.leave_affiliation(affiliation=row, on=days_from_today(3))
+
+    assert list(Affiliation.objects.values_list("pk", "end_on")) == [(post.pk, days_from_today(3))]
+    assert (effects.actions, effects.emails) == (["people.end_affiliation"] * 2, [])
+
+
+def test_reopened_post_leaves_the_main_one_alone_and_needs_the_end_that_it_was_given(post):
+    ended_on = days_from_today(-2)
+    affiliations.end_affiliation(affiliation=post, on=ended_on)
+    other = begin(post, organisation=factories.OrganisationFactory(), main=True)
+    with pytest.raises(BusinessRuleError, match="a changé depuis"):
+        affiliations.reopen_affiliation(affiliation=post, ended_on=days_from_today(-1), end_on=None)
+
+    with record_effects() as effects:
+        affiliations.reopen_affiliation(affiliation=post, ended_on=ended_on, end_on=None)
+
+    assert (reload(post).end_on, get_main_posts()) == (None, {other})
+    assert (effects.actions, effects.emails) == (["people.correct_affiliation"], [])
+
+
+def test_post_is_taken_up_only_once_and_the_main_one_stays(post):
+    values = {
+        "person": post.person,
+        "organisation": factories.OrganisationFactory(),
+        "on": days_from_today(0),
+    }
+
+    with record_effects() as effects:
+        first, second = (affiliations.take_up_post(**values, function=name) for name in ("Chef", ""))
+
+    assert (first, reload(second).function, get_main_posts()) == (second, "Chef", {post})
+    assert (effects.actions, effects.emails) == (["people.begin_affiliation"], [])

@@ -3,7 +3,14 @@
 import pytest
 
 from association.people.models import PersonEmail, User
-from association.people.services.emails import add_email, remove_email, set_preferred_email
+from association.people.services.departures import RETURN_TEMPLATE
+from association.people.services.emails import (
+    add_email,
+    remove_email,
+    send_undo_notice,
+    set_preferred_email,
+    withdraw_undo_notice,
+)
 from cms.core.errors import BusinessRuleError
 from tests.association.people.services.helpers import (
     ADDRESS_CHANGED,
@@ -165,3 +172,16 @@ def test_address_that_cannot_open_the_account_of_the_person_is_removed(florence,
         remove_email(email=add_address(anne, address), user=anne.user)
 
     assert get_addresses(anne) == {ANNE: True}
+
+
+def test_undo_notice_is_withdrawn_for_one_person_only():
+    anne, other = (create_person(email=address) for address in (ANNE, FIRST))
+    with record_effects() as queued:
+        for person in (anne, other):
+            send_undo_notice(person, person.preferred_email, RETURN_TEMPLATE)
+
+    with record_effects() as effects:
+        withdraw_undo_notice(anne, RETURN_TEMPLATE)
+
+    assert [reload(message).state for message in queued.messages] == ["cancelled", "queued"]
+    assert (effects.actions, effects.emails) == ([], [])

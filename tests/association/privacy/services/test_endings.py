@@ -29,7 +29,7 @@ def test_terms_end_today_and_the_preview_says_that_the_member_has_no_address_lef
     with record_effects() as effects:
         erase_person(person=person)
 
-    assert "aucune adresse" in " ".join(detail for ending in endings for detail in ending.details)
+    assert "ne pourra plus écrire" in " ".join(detail for ending in endings for detail in ending.details)
     for term in terms:
         assert_stored(term, end_on=today)
     assert_deleted(coming)

@@ -16,7 +16,8 @@ from tests.association.life_events.helpers import enter_event
 from tests.association.people.services.helpers import ADDRESS_CHANGED, create_staff
 from tests.effects import record_effects
 from tests.training.registration.helpers import OFFICE, build_details, create_confirmed_order
-from tests.training.rows import create_seat, refused, reload, update
+from tests.training.rows import HERSELF, create_seat, refused, reload, update
+from training.billing.models import Fee
 from training.registration.services import addresses
 from training.registration.services.guests import OrderLink
 from training.registration.services.links import RegistrationLink
@@ -156,3 +157,14 @@ def test_order_placed_from_the_mailbox_under_another_name_is_said_to_stay(line):
     event = enter_event(EventKind.EMAIL, colleague, details={"former": OFFICE, "address": RIGHT})
     assert reload(line.order).email == OFFICE
     assert event.steps.filter(outcome="keep_orders").exists()
+
+
+@pytest.mark.parametrize("has_own_billing_address", [False, True])
+def test_moved_order_takes_along_the_billing_address_that_was_its_own(event, line, has_own_billing_address):
+    billing = "compta@hopital.invalid" if has_own_billing_address else line.order.email
+    seat = create_seat(event, "Blanc", fee=HERSELF | {"billing_email": billing}, order=line.order)
+    with record_effects() as effects:
+        addresses.move_order(line.order, RIGHT, None)
+    assert reload(line.order).email == RIGHT
+    assert Fee.objects.get(registration=seat).billing_email == (billing if has_own_billing_address else RIGHT)
+    assert (effects.actions, effects.emails) == (["registration.move_order"] * 2, [])

@@ -24,6 +24,7 @@ from tests.training.rows import (
     update,
     update_fee,
 )
+from training.registration.services import duplicates
 
 
 def preview(first, second):
@@ -141,3 +142,35 @@ def test_seat_held_for_a_card_is_owed_for_good_in_place_of_a_late_cancellation(s
     absorb(late.person, held.person)
 
     assert (reload(late).is_cancelled_late, reload(held).fee.card_deadline) == (False, None)
+
+
+def test_duplicate_is_cancelled_then_restored_and_the_person_is_told_each_time(event):
+    seat, kept = (create_seat(event, name) for name in ("Aubry", "Blanc"))
+    address = seat.person.preferred_email
+
+    with record_effects() as effects:
+        assert duplicates.cancel_duplicate(registration=seat, kept=kept) is None
+    assert list_states(seat, kept) == ["cancelled", "confirmed"]
+    assert (effects.actions, effects.emails) == (
+        ["registration.merge"],
+        [("registration.cancelled", address)],
+    )
+
+    with record_effects() as effects:
+        duplicates.restore_duplicate(registration=seat, state="confirmed")
+    assert list_states(seat, kept) == ["confirmed", "confirmed"]
+    assert (effects.actions, effects.emails) == (
+        ["registration.reinstate"],
+        [("registration.confirmed", address)],
+    )
+
+
+def test_waived_late_cancellation_is_no_longer_owed_and_the_kept_seat_loses_its_card_deadline(seats):
+    late = update_fee(update(seats[0], state="cancelled", seat=None), is_cancelled_late=True)
+    kept = update_fee(seats[1], card_deadline=timezone.now())
+
+    with record_effects() as effects:
+        assert duplicates.waive_late_duplicate(registration=late, kept=kept) is None
+
+    assert (reload(late).is_cancelled_late, reload(kept).fee.card_deadline) == (False, None)
+    assert (effects.actions, effects.emails) == ([], [])

@@ -4,12 +4,14 @@ import pytest
 
 from association.governance.bodies.services.mandates import (
     mandates,
+    update_coming_rolls,
     validate_seat_dates,
     validate_seat_holder,
 )
 from association.people.models import Person, PersonEmail, Specialty
 from cms.core.dated import today
 from tests import factories
+from tests.association.governance import row_factories
 from tests.association.governance.factories import create_college
 from tests.association.governance.votes.scenes import (
     create_named_person,
@@ -151,3 +153,23 @@ def test_erased_person_gets_no_seat_and_an_unverified_one_only_for_the_member_th
     other = create_representative(factories.create_person())
     assert "confirmer son identité" in read_refusal(validate_seat_holder, seat, person, other)
     assert read_refusal(validate_seat_holder, seat, person, own) == ""
+
+
+@pytest.mark.django_db
+def test_only_the_rolls_of_meetings_that_have_not_opened_follow_the_organisation_of_a_mandate():
+    former, new = factories.OrganisationFactory.create_batch(2)
+    mandate = row_factories.create_mandate(organisation=new)
+    entries = [
+        row_factories.create_participant(
+            row_factories.create_meeting(mandate.seat.body, state=state),
+            seat=mandate.seat,
+            organisation=former,
+        )
+        for state in ("draft", "convened", "closed")
+    ]
+
+    with record_effects() as effects:
+        update_coming_rolls(mandate.person)
+
+    assert [reload(entry).organisation for entry in entries] == [new, new, former]
+    assert (effects.actions, effects.emails) == ([], [])

@@ -346,3 +346,17 @@ def test_nobody_arrives_or_leaves_once_the_meeting_is_closed(board, petit):
     for record in (attendance.record_arrival, attendance.record_departure):
         with refusal("est levée"):
             record(participant=petit)
+
+
+def test_a_presence_can_be_ended_after_the_meeting_is_closed(albi):
+    presence = arrive(albi)
+    chair = add_officer(presence)
+    add_voting_code(albi)
+    meeting = update(albi.meeting, state="closed")
+
+    with record_effects() as effects:
+        attendance.end_presence(presence, meeting, None)
+
+    assert reload(chair).until == reload(presence).left_at > presence.arrived_at
+    assert not albi.voting_codes.exists()
+    assert (effects.actions, effects.emails) == (actions("leave"), [])

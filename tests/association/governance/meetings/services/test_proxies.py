@@ -346,3 +346,13 @@ def test_a_member_gives_no_proxy_to_itself_or_to_a_member_that_gave_its_own(albi
     for holder, words in [(albi, "à lui-même"), (brive, "lui-même donné pouvoir")]:
         with refusal(words):
             proxies.give_proxy(giver=albi, holder=holder, via="link")
+
+
+def test_a_proxy_that_a_merge_makes_void_ends_and_nobody_is_told(albi, brive):
+    proxy = add_proxy(albi, brive)
+
+    with record_effects() as effects:
+        proxies.end_duplicate_proxy(proxy, None)
+
+    assert get_given(albi) == [(brive.pk, "replaced")]
+    assert (effects.actions, effects.emails) == (actions("end_proxy"), [])

@@ -17,8 +17,10 @@ from association.life_events.undoing import cancel_event
 from association.membership.dues.services.arrears import get_voting_right
 from association.membership.dues.services.dues import call_due, lift_exemption, reduce_due, reissue_call
 from association.membership.dues.services.leaving import (
+    cancel_later_due,
     get_unpaid_dues,
     get_unprepared_dues,
+    settle_due,
     transfer_due,
 )
 from association.membership.models import Due
@@ -158,8 +160,10 @@ def test_balance_is_cancelled_on_the_call_and_invoiced_to_the_absorbing_organisa
     assert (due.debtor, due.reduction, *get_sums(due)) == (into, 0, 365, paid, 365 - paid)
     assert (get_money_actions(effects)[-1], effects.emails) == (
         "membership.call_due",
-        [("finance.invoice", "compta@chu.invalid")],
+        [("finance.invoice", "compta@chu.invalid")] * 2,
     )
+    credit_note, invoice = effects.messages
+    assert "avoir" in credit_note.subject.lower() and unpaid.number in invoice.subject
 
 
 def test_transferred_due_follows_its_first_call_and_a_second_merger(member, called):
@@ -358,3 +362,20 @@ def test_due_called_with_the_reduction_of_a_planned_end_is_left_to_correct(membe
     call_due(due=due, send=False)
     [advice] = undo(event)
     assert "appelée depuis" in advice
+
+
+def test_due_that_was_not_called_is_reduced_to_the_days_of_membership(member):
+    due = create_due(member, 365, 2025)
+    with record_effects() as effects:
+        settle_due(due=due, outcome="pro_rata", on=JULY)
+    assert get_sums(due) == (181, 0, 181)
+    assert (effects.actions, effects.emails) == (["membership.reduce_due"], [])
+
+
+def test_due_of_a_later_year_is_cancelled_once(member):
+    due = create_due(member, 365, 2026)
+    with record_effects() as effects:
+        for _ in range(2):
+            cancel_later_due(due=due, on=JULY)
+    assert get_sums(due) == (0, 0, 0)
+    assert (effects.actions, effects.emails) == (["membership.exempt_due"], [])

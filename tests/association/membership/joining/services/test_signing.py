@@ -98,8 +98,9 @@ def test_link_is_sent_only_to_an_admitted_organisation_that_has_an_address_and_a
         admitted.signatures.create(text=text, signed_on=ago(0))
     for membership, message in (
         (Membership(status="active"), "organisation admise"),
-        (Membership(status="admitted", ended_on=ago(-9)), "organisation admise"),
+        (Membership(status="admitted", ended_on=ago(0)), "organisation admise"),
         (admitted, "pas encore enregistré"),
+        (Membership(pk=admitted.pk, status="admitted", ended_on=ago(-9)), "pas encore enregistré"),
         (create_membership("admitted"), "Aucune adresse"),
     ):
         with pytest.raises(BusinessRuleError, match=message):
