@@ -214,6 +214,5 @@ def _create_data(begin):
     home.fill_home_page(pictures)
     traffic.create_traffic()
     life_events.plan_move(secretary)
-    life_events.plan_resignation(secretary)
     begin("Rapports d’activité")
     reports.create_reports(observer, administrator)

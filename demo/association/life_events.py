@@ -1,6 +1,6 @@
-"""Planned events: a change of employer that leaves a seat to decide, and a resignation."""
+"""A planned change of employer, which leaves a seat to decide."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 from django.db.models import F
 
@@ -31,17 +31,5 @@ def plan_move(secretary: User) -> None:
         organisation=mandate.organisation,
         new_organisation=Organisation.objects.members().exclude(pk=mandate.organisation_id).earliest("pk"),
         details={"function": "Direction des soins", "service": ""},
-    )
-    record_event(event=event, user=secretary)
-
-
-def plan_resignation(secretary: User) -> None:
-    """Have an invented member, which has no FINESS number, resign for the end of the year."""
-    details = {"cause": "resignation", "reason": "Fin de ses activités.", "received_on": today().isoformat()}
-    event = LifeEvent(
-        kind=EventKind.LEAVING,
-        on=date(today().year + 1, 1, 1),
-        organisation=Organisation.objects.members().filter(finess=None).latest("pk"),
-        details=details,
     )
     record_event(event=event, user=secretary)

@@ -14,7 +14,7 @@ from hashlib import sha256
 from typing import Any, Self
 
 from django.conf import settings
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
@@ -32,6 +32,7 @@ from association.governance.meetings.services.meeting_emails import (
 from association.governance.models import Meeting, Participant, Presence
 from association.people.models import Person
 from cms.core import shared_cache
+from cms.links.models import Revocation
 from cms.mail.services import queue_email
 
 #: Asking for one's link again within the same period of this length sends nothing more.
@@ -57,7 +58,13 @@ class VotingLink(ConvocationLink):
 
     @classmethod
     def get_queryset(cls) -> QuerySet[Participant]:
-        return Participant.objects.exclude(invited_at=None).select_related("meeting").order_by("pk")
+        revocations = Revocation.objects.filter(purpose=cls.purpose, target_id=OuterRef("meeting"))
+        invited = Participant.objects.exclude(invited_at=None).select_related("meeting")
+        return invited.annotate(has_revocations=Exists(revocations)).order_by("pk")
+
+    def is_revoked(self) -> bool:
+        """Spare a query at a meeting where no link was replaced, as most are."""
+        return getattr(self.target, "has_revocations", True) and super().is_revoked()
 
     @classmethod
     def load_payload(cls, payload: list[Any]) -> Self | None:
