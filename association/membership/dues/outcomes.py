@@ -88,6 +88,13 @@ def is_chased_before(due: Due, change: Change) -> bool:
 class DuesOutcome[Row: (Due, Membership)](Outcome[Row]):
     """The base class of the outcomes whose result is a list of `Settlement`."""
 
+    def list_call_addresses(self, row: Row, call: Invoice, change: Change) -> list[str]:
+        """Return who gets a credit note on a call: from the day of a merger, the absorbing organisation."""
+        is_early = change.on > today() and self.applies_at_once(row, change)
+        if change.new_organisation is None or is_early:
+            return list_invoice_addresses(call)
+        return list_invoice_addresses(Customer.from_organisation(change.new_organisation))
+
     def check_undo(self, undoing: Undoing) -> None:
         if not is_allowed(self, undoing.user):
             raise BusinessRuleError(NOT_ALLOWED_MESSAGE)
@@ -125,7 +132,7 @@ class CancelLaterDue(DuesOutcome[Due]):
         return details
 
     def get_told(self, row: Due, change: Change) -> list[str]:
-        return list_invoice_addresses(row.invoice) if row.invoice else []
+        return self.list_call_addresses(row, row.invoice, change) if row.invoice else []
 
     def apply(self, row: Due, change: Change, user: User | None) -> list[dict[str, Any]]:
         leaving.cancel_later_due(due=row, on=change.on, user=user)
@@ -216,11 +223,9 @@ class SettleDue(SettlingOutcome[Due]):
 
     def get_told(self, row: Due, change: Change) -> list[str]:
         told = super().get_told(row, change)
-        # By the day of a planned merger, what is sent about its invoices goes to the absorbing organisation.
-        is_redirected = self.is_transferred(change) and change.on > today()
-        if self.issues_credit_note(row, change) and not is_redirected:
-            told += list_invoice_addresses(row.invoice)
-        return told
+        if row.invoice and self.issues_credit_note(row, change):
+            told += self.list_call_addresses(row, row.invoice, change)
+        return list(dict.fromkeys(told))
 
     def apply(self, row: Due, change: Change, user: User | None) -> list[dict[str, Any]]:
         return [self.settle(row, change, user)]
