@@ -100,8 +100,9 @@ def list_scenarios(kind, cast):
         EventKind.FUNCTION: [(doctor, leaves | {"details": promotion})],
         EventKind.NAME: [(doctor, {"details": {"last_name": "Nouveau"}})],
         EventKind.EMAIL: [
-            (doctor, {"details": {"former": ADDRESS, "address": address}})
-            for address in ("docteur@ailleurs.invalid", TAKEN_ADDRESS)
+            (doctor, {"details": {"former": ADDRESS, "address": "docteur@ailleurs.invalid"}}),
+            (doctor, {"details": {"former": ADDRESS, "address": TAKEN_ADDRESS}}),
+            (doctor, {"details": {"former": DIRECTOR_ADDRESS, "address": "direction@ailleurs.invalid"}}),
         ],
         EventKind.RETIREMENT: [(doctor, {})],
         EventKind.DEATH: [(doctor, {})],
@@ -173,7 +174,9 @@ def play_event(kind, cast, trial):
 
 def play_merges(cast, trial):
     for record, twin in cast.twins.items():
-        trial.play_merge(f"{record} is absorbed", twin, record)
+        # The clinic's membership has a planned college, so a merge refuses to drop it.
+        chosen = {"membership": "absorbed"} if record == cast.clinic else None
+        trial.play_merge(f"{record} is absorbed", twin, record, chosen)
         trial.play_merge(f"{record} survives", record, twin)
 
 

@@ -12,6 +12,7 @@ from association.organisations.models import Organisation
 from association.people.models import User
 from care.models import TumorBoard
 from cms.links.tokens import PersonalLink
+from tests.project.life_events.busy_records import ADDRESS
 from tests.project.life_events.exceptions import FORMER_MEMBER_LINKS, LINKS_OF_ENDED_ROWS, OWN_LINKS
 from training.quality.models import PartnerOpinion
 from training.registration.models import Registration
@@ -99,7 +100,9 @@ def find_kept_accesses(change, decisions, links, person, *, is_whole):
     losses = LOSSES if "representative" in kept else LOSSES | {"revoke"}
     lost_rows = [item.row for item, outcome in decisions if outcome.code in losses]
     has_left_all = is_whole and change.kind in DEPARTURES
-    loses_mailbox = change.kind in (EventKind.EMAIL, EventKind.DEATH)
+    # The links were sent to her usual address.
+    is_replaced = change.kind == EventKind.EMAIL and change.details["former"] == ADDRESS
+    loses_mailbox = is_replaced or change.kind == EventKind.DEATH
     for link in links:
         if link.target in lost_rows:
             is_lost = link.name not in LINKS_OF_ENDED_ROWS

@@ -242,10 +242,10 @@ def give_groups(cast):
 
 
 def give_registrations(cast):
-    """Give her a certificate, a paid seat and one to invoice. A colleague has a quote."""
+    """Give her a certificate, a paid seat and one to invoice. Her order for a colleague has a quote."""
     course = training.create_course(**training.AGREEMENT_DETAILS)
     past = training.create_session(course, days=-30, registered_seats=1)
-    coming = training.create_session(course, registered_seats=2)
+    coming = training.create_session(course, registered_seats=3)
     congress = training.create_course("Journée régionale", kind="event", team=False)
     paid = training.create_session(congress, days=40, registered_seats=1)
     employer = {"fee": {"payer": "employer", "siret": cast.hospital.siret}, "organisation": cast.hospital}
@@ -255,7 +255,10 @@ def give_registrations(cast):
     seats.mark(attended, past.slots.first())
     sync_certificate(registration=attended, slots=list(past.slots.all()))
     pay(seats.issue_for(seats.create_seat(paid, cast.doctor, **employer)))
-    seats.issue_for(seats.create_seat(coming, "Aubry", **employer), kind="quote")
+    order = seats.create_order(coming, ADDRESS, ordered_by=str(cast.doctor))
+    seats.issue_for(seats.create_seat(coming, "Aubry", order=order, **employer), kind="quote")
+    # Somebody else ordered from her other address.
+    seats.create_seat(coming, "Blanc", order=seats.create_order(coming, DIRECTOR_ADDRESS))
     ticket = seats.create_ticket(coming, "Adhérent", access="members")
     seats.create_seat(coming, cast.doctor, ticket_type=ticket, **employer)
     both = {"person": cast.doctor, "organisation": cast.hospital}
@@ -282,6 +285,7 @@ def give_directory_entries(cast):
     values = {"organisation": hospital, "coordinator": doctor.pk, "schedule": "5e dimanche, 8 h"}
     board = care.create_board(**values)
     board.followers.add(doctor)
+    scenes.update(board, participant_emails=ADDRESS)
     care.create_service(organisation=hospital)
     care.create_entry(CareService, hospital, closed_on=days_from_today(-40))
     care.create_entry(AssociatedSite, hospital, partner=care.create_facility(), agreed_on=care.LONG_AGO)

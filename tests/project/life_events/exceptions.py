@@ -19,7 +19,10 @@ CLOCKS = {"changed_at", "sequence", "updated_at"}
 #: What the own action of an event writes in the rows of an involvement that it does not list.
 OWN_WRITES = {
     EventKind.COLLEGE: {"membership.CollegePeriod.end_on"},  # The former period ends as the new one begins.
-    EventKind.EMAIL: {"people.PersonEmail.(deleted)"},  # The former address gives way to the new one.
+    EventKind.EMAIL: {
+        "people.PersonEmail.(deleted)",  # The former address gives way to the new one.
+        "care.TumorBoard.participant_emails",  # It does so too in this free text, whoever leads the board.
+    },
 }
 
 # Issued documents

@@ -118,13 +118,11 @@ class Trial:
             self.run(cancel_event, event=event, user=self.cast.user)
             self.check_undone(event, applied)
 
-    def play_merge(self, case, survivor, absorbed):
+    def play_merge(self, case, survivor, absorbed, chosen=None):
         with self.rolled_back(case):
-            model = type(survivor)
+            records = {"model": type(survivor), "survivor_id": survivor.pk, "absorbed_id": absorbed.pk}
             with record_effects():
-                merged = merge(
-                    model=model, survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=self.cast.user
-                )
+                merged = merge(**records, chosen=chosen, user=self.cast.user)
             self.check_books(OWNER_COLUMNS)
             connection.check_constraints(self.snapshot.written)
             self.run(undo, merge=merged, user=self.cast.user)
