@@ -6,8 +6,6 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from django.utils.crypto import salted_hmac
-
 from association.involvements.events import Change
 from association.involvements.presence import find_absent_codes
 from association.involvements.registry import Reading, Sentence, get_involvements
@@ -17,6 +15,7 @@ from association.life_events.plans import Item, plan_event
 from association.life_events.registry import get_event_type
 from association.life_events.services import Choices
 from cms.core.dated import today
+from cms.security.keys import make_signatures
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -83,7 +82,8 @@ class Preview:
 
 
 def make_digest(value: object) -> str:
-    return salted_hmac("life_events.preview", repr(value), algorithm="sha256").hexdigest()
+    """Return a digest under the current key. After a rotation, an open preview is merely shown again."""
+    return make_signatures("life_events.preview", repr(value))[0]
 
 
 def _iter_unchanged(change: Change, items: Collection[Item], user: User) -> Iterator[Unchanged]:
