@@ -100,6 +100,14 @@ class AnyRow(tuple):
     def url(self):
         return Anything("url")
 
+    @property
+    def subject(self):
+        return Anything("subject")
+
+    @property
+    def created_at(self):
+        return Anything("created_at")
+
 
 def render_with_stubs(template):
     """Render an e-mail template, adding an Anything stub for each missing variable in turn."""
