@@ -72,6 +72,7 @@ class LedgerInvolvement[Row: Model](Involvement[Row]):
     person = ("person",)
     organisation = ("organisation",)
     includes_sites = False
+    only_narrows = True
     line = Line.OWED
 
     def filter_readable(self, rows: QuerySet[Row], user: User) -> QuerySet[Row]:

@@ -220,6 +220,7 @@ class GroupMeetingsAttended(Involvement[Invitee]):
     topic = Topic.MEETINGS
     person = ("person",)
     organisation = ("organisation",)
+    only_narrows = True
     start = "meeting__starts_at"
     position = 40
     related = ("meeting__group", "organisation")

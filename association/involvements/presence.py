@@ -28,7 +28,7 @@ def _build_query(is_person: bool, involvements: tuple[Involvement, ...]) -> tupl
         paths = involvement.person if is_person else involvement.organisation
         has_own_filter = type(involvement).filter_by_record is not Involvement.filter_by_record
         is_read_at_opening = involvement.start or involvement.line
-        if has_own_filter or not (paths and is_read_at_opening):
+        if (has_own_filter and not involvement.only_narrows) or not (paths and is_read_at_opening):
             continue
         condition = Q(*((path, OuterRef("pk")) for path in paths), _connector=Q.OR)
         try:

@@ -118,6 +118,8 @@ class Involvement[Row: Model]:
         person: The lookups from a row to a person. They may name annotations of `get_rows()`.
         organisation: The same for an organisation.
         includes_sites: Whether the record of a legal entity shows the rows of its sites.
+        only_narrows: Whether its own `filter_by_record()` finds no row beyond those of these lookups.
+            A record to which they lead from no row is then spared its query.
         start: The lookup of the date, or the time, of the row. Without one, it is not in the thread.
         end: The lookup of the exclusive end date, if a row lasts. The thread then tells its end too.
         recorded_at: The lookup of a time that orders the rows of one day, if `start` is a date.
@@ -144,6 +146,7 @@ class Involvement[Row: Model]:
     person: tuple[str, ...] = ()
     organisation: tuple[str, ...] = ()
     includes_sites = True
+    only_narrows = False
     start = ""
     end = ""
     recorded_at = ""

@@ -46,6 +46,7 @@ class LifeEvents(Involvement[LifeEvent]):
     topic = Topic.CHANGES
     person = ("person", "successor")
     organisation = ("organisation", "new_organisation")
+    only_narrows = True
     start = "created_at"
     line = Line.OPEN
     position = 5

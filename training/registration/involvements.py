@@ -140,6 +140,7 @@ class SessionsAttended(Involvement[AttendanceMark]):
     permissions = (VIEW_COUNTS, VIEW_REGISTRATIONS, MANAGE_EVENTS)
     topic = Topic.TRAINING
     organisation = ("registration__organisation",)
+    only_narrows = True
     start = "slot__day"
     last_date_label = "Dernière formation"
     absence_label = "Aucune formation suivie"

@@ -131,3 +131,12 @@ def test_kind_is_absent_only_from_the_records_that_have_no_row(reader):
     post = create_affiliation()
     assert find_absent_codes(Reading(post.person, reader)) == set()
     assert find_absent_codes(Reading(create_person(), reader)) == {"post"}
+
+
+@pytest.mark.parametrize(("only_narrows", "absent_codes"), [(False, set()), (True, {"post"})])
+def test_kind_with_its_own_filter_is_absent_only_if_it_narrows(
+    reader, monkeypatch, only_narrows, absent_codes
+):
+    monkeypatch.setattr(Posts, "filter_by_record", lambda self, rows, reading: rows)
+    monkeypatch.setattr(Posts, "only_narrows", only_narrows)
+    assert find_absent_codes(Reading(create_person(), reader)) == absent_codes
