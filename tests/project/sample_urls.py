@@ -205,6 +205,9 @@ VALUES = (
         ("/admin/membership/lien/", "pk"): lambda: OrganisationLink.get_queryset().earliest("pk").pk,
         ("/admin/membership/preuve/", "pk"): lambda: get_first_pk("membership.OnlineSignature"),
         ("/espace/organisation/signatures/", "pk"): lambda: get_first_pk("membership.OnlineSignature"),
+        ("/admin/membership/joindre-lettre/", "pk"): lambda: (
+            get_first_row("membership.Resignation").membership_id
+        ),
         ("/admin/membership/lettre/", "pk"): lambda: get_first_pk("membership.Resignation"),
         ("/adherer/suivi/", "token"): lambda: ApplicationLink(get_first_row("membership.Application")).token,
         ("/avis/relecture/", "token"): lambda: ReviewLink(get_requested_review()).token,

@@ -32,7 +32,7 @@ UPLOAD_PAGES = {
     "/admin/meeting/exemplaire-signe/<int:pk>/",
     "/admin/meeting/ordre-du-jour/<int:pk>/",
     "/admin/membership/ecrire/",
-    "/admin/membership/end/<int:pk>/",
+    "/admin/membership/joindre-lettre/<int:pk>/",
     "/admin/membership/sign/<int:pk>/",
     "/admin/organisation/ecrire/",
     "/admin/organisation/ecrire/<int:pk>/",

@@ -346,6 +346,7 @@ def create_membership_procedures():
         expires_on=date(2035, 3, 1),
     )  # fmt: skip
     left = factories.create_member(factories.OrganisationFactory())
+    left.events.create(kind="resignation", on=date(2035, 1, 1))
     resignation = members.Resignation.objects.create(
         membership=left, letter_date=date(2026, 1, 5), received_on=date(2026, 1, 6),
         effective_on=date(2035, 1, 1), signatory=f"{CANARY} signataire",
