@@ -5,7 +5,6 @@ from importlib import import_module
 
 import pytest
 from django.db import connection
-from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 from django.utils import timezone
 
@@ -18,6 +17,7 @@ from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from tests.association.privacy.services.factories import create_row
 from tests.factories import OrganisationFactory, create_person
+from tests.migration_rows import restore_column
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow, pytest.mark.both_databases]
 migration = import_module("association.correspondence.migrations.0004_move_notes")
@@ -26,8 +26,11 @@ restoration = import_module("association.correspondence.migrations.0005_restore_
 
 @pytest.fixture
 def old_apps():
-    """Return the models that the migration sees, with the table of notes until the test rolls back."""
-    apps = MigrationLoader(connection).project_state(("correspondence", "0004_move_notes")).apps
+    """Return the models that the migration sees, with what was dropped since, until the test rolls back."""
+    json_type = connection.data_types["JSONField"]
+    apps = restore_column(
+        "correspondence", "0004_move_notes", "people_person", "departure_undo_data", json_type
+    )
     editor = connection.schema_editor()
     editor.deferred_sql = []  # Entering the editor sets it, but SQLite refuses that within a transaction.
     sql, _ = editor.table_sql(apps.get_model("organisations", "OrganisationNote"))
