@@ -16,7 +16,7 @@ from django.test.utils import CaptureQueriesContext
 from association.involvements.registry import Reading, Topic, get_all_involvements
 from association.involvements.story import Story
 from association.organisations.models import Organisation
-from association.people.models import Person
+from association.people.models import Person, PersonEmail
 from association.people.services.staff import grant_role
 from cms.backoffice.csp import current_request
 from cms.backoffice.roles import Role
@@ -149,12 +149,14 @@ def kinds_by_record(sample_data):
     """Return {record: the codes of its kinds}. Reading every kind on every record takes a minute."""
     involvement_data.populate()
     codes = defaultdict(set)
+    owners = dict(PersonEmail.objects.trusted().values_list("address", "person"))
     for model, side in ((Person, "person"), (Organisation, "organisation")):
         records = model.objects.in_bulk()
         for kind in get_all_involvements():
             keys = {min(records)}  # Without a row, a kind may still have a line or an action.
             for path in getattr(kind, side):
-                keys |= set(kind.get_rows().values_list(path, flat=True))
+                # A path leads to the key of a record, or to an address of a person.
+                keys |= {owners.get(value, value) for value in kind.get_rows().values_list(path, flat=True)}
             for key in records.keys() & {int(key) for key in keys if str(key).isdigit()}:
                 codes[records[key]].add(kind.code)
     return dict(codes)
@@ -212,7 +214,7 @@ class Colleague:
 
 
 def read_rows(story):
-    """Return {kind: {key: row}} for the thread and « En cours », and for kinds that only feed a line."""
+    """Return {kind: {key: row}} for the thread and « En cours », and for the kinds of a line or an event."""
     rows = defaultdict(dict)
     for topic in Topic:
         for entry in story.get_entries(story.get_events(topic)):
@@ -222,6 +224,8 @@ def read_rows(story):
             rows[kind] |= {row.pk: row for row in story.get_current_rows(kind)}
         else:
             own = kind.filter_by_record(kind.get_rows(), story.reading)
+            if not kind.get_line(story.reading):  # The screens of an event list it, through this filter.
+                own = kind.filter_readable(own, story.reading.user)
             rows[kind] |= {row.pk: row for row in kind.prepare(own, story.reading)}
     return {kind: found for kind, found in rows.items() if found}
 

@@ -16,8 +16,9 @@ from newsletter.sending.models import Campaign
 from observatory.models import EditionDelivery, Indicator, Lesson
 from steering.models import Agreement, Project
 from tests import factories
+from tests.association.finance.rows import create_invoice
 from tests.association.governance.meetings import scenes
-from tests.association.membership.rows import create_due, create_membership
+from tests.association.membership.rows import create_contact, create_due, create_membership
 from tests.care.factories import create_centre, create_entry
 from tests.newsletter.sending.factories import create_delivery
 from tests.observatory.factories import create_alert
@@ -34,12 +35,22 @@ def populate():
     person = factories.create_person(email="implique@exemple.invalid")
     hospital = factories.OrganisationFactory(siret="73282932000074")
     factories.OrganisationFactory(kind="site", parent=hospital)
+    create_address_rows(person)
     create_membership_rows(hospital)
     create_governance_rows(person, hospital)
     create_steering_rows(person, hospital)
     create_training_rows(person, hospital)
     create_newsletter_rows(person)
     create_care_rows(person, hospital)
+
+
+def create_address_rows(person):
+    """Give a person's address to an organisation, to its contact, and to an invoice of each source."""
+    email = person.preferred_email
+    clinic = factories.OrganisationFactory(email=email)
+    create_contact(clinic, role="billing", email=email)
+    for source in ("dues", "training"):
+        create_invoice(organisation=clinic, source=source, email=email)
 
 
 def create_membership_rows(hospital):
