@@ -59,5 +59,6 @@ nav:
       - docs/api.md
       - docs/funding-charter.md
       - docs/years-drill.md
+      - docs/questions.md
       - docs/releasing.md
       - demo/data/README.md

@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass
 
 from association.custom_fields.models import CustomField
-from cms.backoffice.models import SavedView
+from cms.backoffice.models import SavedList
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_list
 
@@ -61,7 +61,7 @@ def describe_broken_views(label: str, uses: Iterable[FieldUse]) -> list[str]:
 def find_saved_views(field: CustomField) -> Iterator[FieldUse]:
     """Yield the saved views, of any user, that filter on a field or a tag."""
     names = {field.key, f"{field.key}_min", f"{field.key}_max"}
-    for view in SavedView.objects.select_related("user"):
+    for view in SavedList.objects.select_related("user"):
         if names & {*view.parameters, *view.parameters.get("tags", ())}:
             name = f"la vue enregistrée « {view} » ({view.user})"
             yield FieldUse(name, view.parameters.get(field.key, ()), is_blocking=False)

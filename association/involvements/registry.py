@@ -27,17 +27,18 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db.models import Model, OuterRef, Q, QuerySet, TextChoices
 from django.utils.html import format_html
 
+from association.involvements.asking import ORGANISATION as ORGANISATION
+from association.involvements.asking import PERSON as PERSON
+from association.involvements.asking import Asking, Link, Period, QuestionError, build_days_filter
+from association.involvements.criterion import Criterion
 from association.involvements.events import Change, EventKind, Outcome
-from cms.core.dated import ends_after_q, today
+from cms.core.dated import active_on_q, ends_after_q, today
 from cms.core.modules import is_available
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
 
     from association.involvements.year import Year, YearFacts
-
-PERSON = "people.Person"
-ORGANISATION = "organisations.Organisation"
 
 
 class Topic(TextChoices):
@@ -108,16 +109,17 @@ class Reading:
         return [self.record.pk, *self.record.sites.order_by().values_list("pk", flat=True)]
 
 
-class Involvement[Row: Model]:
+class Involvement[Row: Model](Criterion):
     """The base class of the declarations. It is off while the module of its class or of its model is.
 
+    Each one is also a condition of the lists: see `Criterion` for its qualifiers and its other attributes.
+
     Attributes:
-        code: The name of the involvement, which never changes.
         label: Its French name, in the plural.
         permissions: A user needs one of these, as on the screens of the app itself.
         person: The lookups from a row to a person. They may name annotations of `get_rows()`.
         organisation: The same for an organisation.
-        includes_sites: Whether the record of a legal entity shows the rows of its sites.
+        asked_as: The code of another involvement whose condition finds these rows, if this one needs none.
         only_narrows: Whether its own `filter_by_record()` finds no row beyond those of these lookups.
             A record to which they lead from no row is then spared its query.
         start: The lookup of the date, or the time, of the row. Without one, it is not in the thread.
@@ -138,14 +140,12 @@ class Involvement[Row: Model]:
         carries_vote: Whether a row gives a vote. A person whose death or retirement is entered is told of it.
     """
 
-    code: str
-    label: str
     model: type[Row]
     permissions: tuple[str, ...]
     topic: Topic = Topic.OTHER
     person: tuple[str, ...] = ()
     organisation: tuple[str, ...] = ()
-    includes_sites = True
+    asked_as = ""
     only_narrows = False
     start = ""
     end = ""
@@ -233,6 +233,46 @@ class Involvement[Row: Model]:
     def get_actions(self, reading: Reading) -> list[Action]:
         """Return what the user may do beside the current rows, such as adding one."""
         return []
+
+    @property
+    def can_be_current(self) -> bool:
+        return self.get_current_filter() is not None
+
+    @property
+    def is_dated(self) -> bool:
+        return bool(self.start)
+
+    def is_askable(self, asking: Asking) -> bool:
+        return self.is_readable(Reading(asking.model(), asking.user))
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        """Override this if `filter_by_record()` finds other rows than the paths lead to."""
+        rows = self.filter_by_period(self.filter_readable(self.get_rows(), asking.user), period, asking)
+        paths = self.person if asking.is_person else self.organisation
+        other_paths = self.organisation if asking.is_person else self.person
+        return [Link(rows, path, next(iter(other_paths), "")) for path in paths]
+
+    def filter_by_period(self, rows: QuerySet[Row], period: Period, asking: Asking) -> QuerySet[Row]:
+        """Filter to the rows that happened in a period, or that lasted during some of it."""
+        if period.is_now:
+            return self.filter_current(rows, asking)
+        if not self.start:
+            return rows
+        first_day, last_day = period.get_bounds(asking.day)
+        if first_day and not self.end:
+            return rows.filter(build_days_filter(rows, self.start, first_day, last_day))
+        has_started = build_days_filter(rows, self.start, None, last_day)
+        if first_day:
+            return rows.filter(has_started, ends_after_q(first_day, self.end))
+        return rows.filter(has_started | Q((f"{self.start}__isnull", True)))
+
+    def filter_current(self, rows: QuerySet[Row], asking: Asking) -> QuerySet[Row]:
+        """Filter to the rows that hold on the day of a question. Without two dates, only today is known."""
+        if self.start and self.end:
+            rows = rows.filter(active_on_q(asking.day, self.start, self.end))
+        elif not asking.is_today:
+            raise QuestionError(f"« {self.label} » : ce qui est en cours n’est connu que pour aujourd’hui.")
+        return rows.filter(self.get_current_filter() or Q()) if asking.is_today else rows
 
     def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[Row]:
         """Return the rows that count for a member in the list of members, annotated with the date `day`."""

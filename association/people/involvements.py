@@ -10,6 +10,7 @@ from django.utils.html import format_html
 from association.involvements.changes import Changes
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
 from association.involvements.outcomes import Follow
+from association.involvements.qualifiers import Text
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties, describe_period, join_parts
 from association.people.models import (
@@ -93,6 +94,9 @@ class Posts(Involvement[Affiliation]):
     end = "end_on"
     position = 60
     max_held = 50
+    noun = "un poste"
+    is_link = True
+    qualifiers = (Text("function", "Fonction", "function"),)
     logged_as = ("people.begin_affiliation", "people.change_affiliation", "people.end_affiliation")
     outcomes = {
         **dict.fromkeys(MOVES, (LeavePost(),)),

@@ -1,15 +1,19 @@
-"""Models of the back office: the trash, with everything needed to restore a record, and saved views."""
+"""Models of the back office: the trash, with everything needed to restore a record, and saved lists."""
 
 from datetime import datetime
-from urllib.parse import urlencode
+from typing import TYPE_CHECKING, Self
 
 from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
+from django.urls import reverse
 
 from cms.core.account_field import account_field
 from cms.imports.models import private_storage
+
+if TYPE_CHECKING:
+    from django.contrib.auth.models import _User as User
 
 
 class ExactEncoder(DjangoJSONEncoder):
@@ -74,32 +78,45 @@ class DeletedFile(models.Model):
         return self.name
 
 
-class SavedView(models.Model):
-    """A name that a user gave to the search, filters, order and columns of a list."""
+class SavedListQuerySet(models.QuerySet["SavedList"]):
+    def visible_to(self, user: User) -> Self:
+        """Filter to the lists of the team and the user's own."""
+        return self.filter(models.Q(user=None) | models.Q(user=user))
 
+
+class SavedList(models.Model):
+    """A name for the question, search, filters, order and columns of a list. Its rows are never stored."""
+
+    #: The only user who sees it. A list of the team has none.
     user = models.ForeignKey(
-        settings.AUTH_USER_MODEL, models.CASCADE, related_name="+", verbose_name="compte"
+        settings.AUTH_USER_MODEL, models.CASCADE, null=True, related_name="+", verbose_name="compte"
     )
     #: The URL namespace of the list's viewset.
     list_name = models.CharField("liste", max_length=100)
-    name = models.CharField("nom", max_length=60)
+    name = models.CharField("nom", max_length=120)
     #: The query string as {name: [values]}. It is decoded so that an erasure finds a name that was searched.
     parameters = models.JSONField("critères")
+    changed_by = account_field("modifiée par")
+    updated_at = models.DateTimeField("modifiée le", auto_now=True)
+
+    objects = SavedListQuerySet.as_manager()
 
     wagtail_reference_index_ignore = True
 
     class Meta:
-        verbose_name = "vue enregistrée"
-        verbose_name_plural = "vues enregistrées"
+        verbose_name = "liste enregistrée"
+        verbose_name_plural = "listes enregistrées"
         ordering = ["name"]
         default_permissions = ()
         constraints = [
-            models.UniqueConstraint(fields=["user", "list_name", "name"], name="unique_saved_view_name")
+            models.UniqueConstraint(fields=["user", "list_name", "name"], name="unique_saved_view_name"),
+            models.UniqueConstraint(
+                fields=["list_name", "name"], condition=models.Q(user=None), name="unique_team_list_name"
+            ),
         ]
 
     def __str__(self) -> str:
         return self.name
 
-    @property
-    def query(self) -> str:
-        return urlencode(self.parameters, doseq=True)
+    def get_backoffice_url(self) -> str:
+        return reverse(f"{self.list_name}:index", query=self.parameters)

@@ -274,8 +274,8 @@ declare_table(
 declare_no_personal_data("backoffice", DeletedFile="goes with its deleted record, whose rows say its name")
 declare_no_personal_data("jobs", LastResult="one error for each operation, with e-mail addresses masked")
 declare_table(
-    "backoffice.SavedView",
-    "Vues de listes enregistrées par la personne, ou qui la citent",
+    "backoffice.SavedList",
+    "Listes enregistrées par la personne, ou qui la citent",
     purpose="Retrouver une liste avec ses filtres et ses colonnes",
     retention="Aussi longtemps que le compte",
     erasure=Erasure.DELETE,

@@ -123,6 +123,12 @@ class RecordViewSet(ModelViewSet):
                 return matches
         return search_words(queryset, self.search_fields, text)
 
+    def build_index_view(self, request: HttpRequest) -> RecordIndexView:
+        """Return the list view, set up with a request whose query string is that of the list."""
+        view = self.index_view_class(**self.index_view.view_initkwargs)
+        view.setup(request)
+        return view
+
     def after_save(self, record: Any, user: AbstractUser) -> Model:
         """Run follow-up work after the add or edit form has saved a record, and return the record."""
         return record

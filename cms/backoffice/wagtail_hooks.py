@@ -23,7 +23,7 @@ from cms.backoffice.mail import dashboard_panels as mail_cards  # noqa: F401 (jo
 from cms.backoffice.mail.viewsets import messages
 from cms.backoffice.menu import build_sidebar
 from cms.backoffice.module_settings import ModulesView
-from cms.backoffice.saved_views import SaveViewView
+from cms.backoffice.saved_lists.views import SaveViewView
 from cms.backoffice.security import security_event_viewset as security_events
 from cms.backoffice.trash import deletions
 from cms.backoffice.trash.views import trash_viewset

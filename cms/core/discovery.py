@@ -26,6 +26,7 @@ DISCOVERED_MODULES = {
     "carry_over": "what a restore keeps of the database that it replaces (cms.ops.backup.replaced_data)",
     "confirmed_parts": "what members read on their page (association.membership.confirmations)",
     "crisis_part": "what begins and ends with a crisis (cms.site.editorial.crisis_kit)",
+    "criteria": "the fields by which people and organisations are listed (association.questions)",
     "document_kinds": "which PDF and Word documents are issued, and which are working copies (cms.documents)",
     "email_openings": "e-mails that the network may open with its own words (cms.mail.openings)",
     "file_sources": "records that make their documents and images public (cms.site.pages.files)",

@@ -60,6 +60,7 @@ INSTALLED_APPS = [
     "cms.site.wordpress.apps.WordPressConfig",
     "cms.ops.full_export.apps.FullExportConfig",
     "association.involvements.apps.InvolvementsConfig",
+    "association.questions.apps.QuestionsConfig",
     "association.custom_fields.apps.CustomFieldsConfig",
     "association.merging.apps.MergingConfig",
     "association.life_events.apps.LifeEventsConfig",

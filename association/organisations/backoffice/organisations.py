@@ -26,6 +26,7 @@ from association.organisations.models import Department, Organisation
 from association.organisations.services import deletion
 from association.organisations.territory import department_codes, find_department
 from association.organisations.towns import find_department_for_town
+from association.questions.lists import QuestionIndexView
 from cms.backoffice import detail_buttons
 from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import link_to_record, mailto, phone_link
@@ -313,6 +314,7 @@ class OrganisationViewSet(CustomColumnsMixin, RevertViewSet):
     model = Organisation
     icon = "home"
     add_label = "Ajouter une organisation"
+    index_view_class = QuestionIndexView
     inspect_view_class = OrganisationInspectView
     filterset_class = OrganisationFilterSet
     transitions = [TagView, ClosureView]

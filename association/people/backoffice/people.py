@@ -35,11 +35,11 @@ from association.people.services.emails import (
     notify_former_address,
     notify_new_addresses,
 )
+from association.questions.lists import QuestionIndexView
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.search import EMAIL_SEARCH_FIELD, Number
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
-from cms.backoffice.views.listing import RecordIndexView
 from cms.core.dated import get_last_day, today
 from cms.core.errors import BusinessRuleError
 
@@ -180,7 +180,7 @@ class PersonEditView(RecordEditView):
         return saved
 
 
-class PersonIndexView(RecordIndexView):
+class PersonIndexView(QuestionIndexView):
     def get_base_queryset(self):
         """Leave out the general public, except in a search: they too may ask for their data."""
         people = super().get_base_queryset()

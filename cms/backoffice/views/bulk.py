@@ -72,9 +72,7 @@ class ListActionView(ActionView):
     @cached_property
     def index(self) -> Any:
         """The list view, set up with this request."""
-        index = self.viewset.index_view_class(**self.viewset.index_view.view_initkwargs)
-        index.setup(self.request)
-        return index
+        return self.viewset.build_index_view(self.request)
 
     def get_listed_records(self) -> QuerySet:
         rows = self.index.get_queryset()

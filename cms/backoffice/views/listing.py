@@ -1,6 +1,6 @@
 """The list view of `RecordViewSet`: search, filters, columns, saved views, actions and export.
 
-The state of a list is in its URL: `q`, the filters, `ordering` and `columns`. A `SavedView` is a user's name
+The state of a list is in its URL: `q`, the filters, `ordering` and `columns`. A `SavedList` is a user's name
 for these parameters.
 
 - A column's cell template is not used. For special content, return `format_html()` from its accessor.
@@ -42,7 +42,7 @@ from cms.backoffice.filters import (
     get_unknown_filter_errors,
     redirect_to_list,
 )
-from cms.backoffice.models import SavedView
+from cms.backoffice.models import SavedList
 from cms.backoffice.views.base import ViewSetMixin
 from cms.backoffice.views.bulk import SELECTION_PARAM, filter_selected
 from cms.backoffice.views.tables import ExportColumn, RecordTable
@@ -62,6 +62,8 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
 
     template_name = "cms/backoffice/lists/index.html"
     results_template_name = "cms/backoffice/lists/results.html"
+    #: The parameters that the view reads itself, and not through its filter set.
+    own_params: tuple[str, ...] = DISPLAY_PARAMS
 
     def get_base_queryset(self) -> QuerySet:
         return self.viewset.get_queryset(self.request)
@@ -86,7 +88,7 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
 
         Unlike Wagtail's lists, ours know all their parameters, so any other one is a filter that is gone.
         """
-        others = [*DISPLAY_PARAMS, self.page_kwarg]
+        others = [*self.own_params, self.page_kwarg]
         if self.search_form and not self.search_form.errors:
             others.append(self.search_kwarg)
         form = self.filters.form if self.filters else None
@@ -134,11 +136,11 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         return active_filters
 
     @cached_property
-    def saved_views(self) -> list[SavedView]:
-        return list(SavedView.objects.filter(user=self.request.user, list_name=self.viewset.url_namespace))
+    def saved_views(self) -> list[SavedList]:
+        return list(SavedList.objects.filter(user=self.request.user, list_name=self.viewset.url_namespace))
 
     @cached_property
-    def current_saved_view(self) -> SavedView | None:
+    def current_saved_view(self) -> SavedList | None:
         parameters = dict(self.parameters.lists())
         return next((view for view in self.saved_views if view.parameters == parameters), None)
 

@@ -20,7 +20,7 @@ from association.people.personal_data import anonymise_person
 from association.privacy.services.erasure import erase_person
 from association.privacy.services.export import as_json
 from association.privacy.services.subjects import build_subject
-from cms.backoffice.models import SavedView
+from cms.backoffice.models import SavedList
 from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from cms.imports.confirmation import confirm
@@ -236,7 +236,7 @@ def test_values_are_in_personal_data_and_erased(keys, hospital):
 
 
 def save_view(name, **parameters):
-    SavedView.objects.create(
+    SavedList.objects.create(
         user=factories.UserFactory(), list_name="organisation", name=name, parameters=parameters
     )
 

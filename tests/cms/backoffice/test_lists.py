@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from association.membership.dues.rules import DueState
 from association.membership.dues.services import dues
-from cms.backoffice.models import SavedView
+from cms.backoffice.models import SavedList
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.security.models import SecurityEvent
@@ -113,7 +113,7 @@ def test_saved_view_is_replaced_shown_and_deleted_only_by_its_owner(administrato
     colleague = staff_client(Role.GOVERNANCE_SECRETARY)
     assert "Mes actifs" not in colleague.get(index_url).text
     colleague.post(url, view | {"delete": 1})
-    assert [saved_view.name for saved_view in SavedView.objects.all()] == ["Mes actifs"]
+    assert [saved_view.name for saved_view in SavedList.objects.all()] == ["Mes actifs"]
 
 
 def test_saved_view_of_an_unknown_list_is_rejected(administrator):

@@ -7,12 +7,12 @@ from django.urls import NoReverseMatch, reverse
 from django.views import View
 from wagtail.admin import messages
 
-from cms.backoffice.models import SavedView
+from cms.backoffice.models import SavedList
 
 
-class SavedViewForm(forms.Form):
-    list_name = forms.CharField(max_length=SavedView._meta.get_field("list_name").max_length)
-    name = forms.CharField(max_length=SavedView._meta.get_field("name").max_length)
+class SaveListForm(forms.Form):
+    list_name = forms.CharField(max_length=SavedList._meta.get_field("list_name").max_length)
+    name = forms.CharField(max_length=SavedList._meta.get_field("name").max_length)
     query = forms.CharField(max_length=4000, required=False)
     delete = forms.BooleanField(required=False)
 
@@ -35,15 +35,15 @@ class SaveViewView(View):
     """View that writes the user's own saved views. It needs no permission: the list checks its own."""
 
     def post(self, request):
-        form = SavedViewForm(request.POST)
+        form = SaveListForm(request.POST)
         if not form.is_valid():
             return HttpResponseBadRequest()
         data = form.cleaned_data
         key = {"user": request.user, "list_name": data["list_name"], "name": data["name"]}
         if data["delete"]:
-            SavedView.objects.filter(**key).delete()
+            SavedList.objects.filter(**key).delete()
             messages.success(request, f"La vue « {data['name']} » est supprimée.")
         else:
-            SavedView.objects.update_or_create(**key, defaults={"parameters": dict(data["query"].lists())})
+            SavedList.objects.update_or_create(**key, defaults={"parameters": dict(data["query"].lists())})
             messages.success(request, f"La vue « {data['name']} » est enregistrée.")
         return redirect(reverse(f"{data['list_name']}:index", query=data["query"]))

@@ -1,0 +1,52 @@
+"""The base class of what a condition of a list can be about: an involvement, or a field of the record."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from association.involvements.asking import Asking, Link, Period
+from association.involvements.qualifiers import Qualifier
+
+
+class Criterion:
+    """Something that a person or an organisation has or lacks.
+
+    Attributes:
+        code: Its name in addresses and saved lists, which never changes.
+        label: Its French name.
+        noun: One row, with its article, as it reads after « avec »: « un rôle dans un groupe ».
+        qualifiers: What narrows the rows, such as their group.
+        includes_sites: Whether a legal entity has the rows of its sites.
+        applies_to_sites: Whether the people of a site are people of a legal entity that has a row.
+        is_link: Whether a condition may go on to the organisation of a person's row, and the reverse.
+    """
+
+    code: str
+    label: str
+    noun = ""
+    qualifiers: Sequence[Qualifier] = ()
+    includes_sites = True
+    applies_to_sites = True
+    is_link = False
+
+    @property
+    def can_be_current(self) -> bool:
+        """Whether a condition may ask for the rows that hold now."""
+        return False
+
+    @property
+    def is_dated(self) -> bool:
+        """Whether a condition may ask for the rows between two days."""
+        return False
+
+    def is_askable(self, asking: Asking) -> bool:
+        """Return whether the user may know which records have a row."""
+        raise NotImplementedError
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        """Return the rows of a period that the user may read, once for each way from a row to a record.
+
+        Raises:
+            QuestionError: The rows do not tell what held on the day of the question.
+        """
+        raise NotImplementedError

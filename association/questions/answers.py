@@ -1,0 +1,109 @@
+"""The answer to a question: a filter on people or organisations, made of one subquery for each condition."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import Any
+
+from django.apps import apps
+from django.db.models import Q
+
+from association.involvements.asking import EVER, ORGANISATION, PERSON, Asking, Link, QuestionError
+from association.involvements.criterion import Criterion
+from association.involvements.qualifiers import Qualifier
+from association.questions.criteria import Criteria
+from association.questions.question import UNREADABLE, Condition, Group
+from cms.backoffice.link_permissions import READ_PERMISSIONS
+
+NOBODY = Q(pk__isnull=True)
+EVERYBODY = Q(pk__isnull=False)
+
+
+class Answerer:
+    """Turns the parts of a question into filters, for one user, one model and one day.
+
+    Its methods raise QuestionError if a part names something that is deleted, switched off or unreadable.
+    The whole question then matches nobody: without that part, a « sans » would let in whom it was to exclude.
+    """
+
+    def __init__(self, asking: Asking) -> None:
+        self.asking = asking
+        self.criteria = Criteria(asking)
+        self._words: dict[tuple[str, ...], list[str]] = {}
+
+    @cached_property
+    def other_side(self) -> Answerer:
+        """The answerer for the organisations of these people, or for the people of these organisations."""
+        model = apps.get_model(ORGANISATION if self.asking.is_person else PERSON)
+        options = model._meta
+        permissions = [f"{options.app_label}.{verb}_{options.model_name}" for verb in READ_PERMISSIONS]
+        if not any(map(self.asking.user.has_perm, permissions)):
+            raise QuestionError(f"Vos rôles ne permettent pas de lire les {options.verbose_name_plural}.")
+        return Answerer(replace(self.asking, model=model, is_workplace=self.asking.is_person))
+
+    def build_filter(self, part: Condition | Group) -> Q:
+        """Return the filter for the records that match a question, or a part of one."""
+        if isinstance(part, Condition):
+            has_row = self.match_links(self.criteria.get(part.code), self.get_links(part))
+            return ~has_row if part.is_negated else has_row
+        if not part.parts:
+            return NOBODY if part.is_any else EVERYBODY
+        return Q(*map(self.build_filter, part.parts), _connector=Q.OR if part.is_any else Q.AND)
+
+    def get_links(self, condition: Condition) -> list[Link]:
+        """Return the rows that a condition asks for, whether it wants records to have or to lack one."""
+        criterion = self.criteria.get(condition.code)
+        _check_shape(condition, criterion)
+        links = criterion.get_links(self.asking, condition.period)
+        for code, values in condition.values.items():
+            self.describe_values(criterion, code, values)
+            qualifier = self.get_qualifier(criterion, code)
+            links = [replace(link, rows=qualifier.filter(link.rows, values, self.asking)) for link in links]
+        if condition.linked:
+            other_side = self.other_side
+            others = other_side.asking.model._default_manager.filter(
+                other_side.build_filter(condition.linked)
+            )
+            keys = others.order_by().values("pk")
+            links = [
+                replace(link, rows=link.rows.filter(Q((f"{link.other_path}__in", keys)))) for link in links
+            ]
+        return links
+
+    def match_links(self, criterion: Criterion, links: Sequence[Link]) -> Q:
+        """Return the filter for the records that have one of these rows, on their own or through a site."""
+        has_row = Q(*(Q(pk__in=link.select_keys()) for link in links), _connector=Q.OR) if links else NOBODY
+        if self.asking.is_person:
+            return has_row
+        organisations: Any = self.asking.model._default_manager.order_by()
+        if criterion.includes_sites:
+            has_row |= Q(pk__in=organisations.filter(has_row, parent__isnull=False).values("parent"))
+        if criterion.applies_to_sites and self.asking.is_workplace:
+            entities = organisations.filter(has_row).values("pk")
+            has_row |= Q(pk__in=organisations.filter(parent__in=entities).values("pk"))
+        return has_row
+
+    def get_qualifier(self, criterion: Criterion, code: str) -> Qualifier:
+        qualifier = next((qualifier for qualifier in criterion.qualifiers if qualifier.code == code), None)
+        if qualifier is None:
+            raise QuestionError(f"La condition « {criterion.label} » cite une précision qui n’existe plus.")
+        if not qualifier.is_askable(self.asking):
+            raise QuestionError(f"Vos rôles ne permettent pas de lire « {qualifier.label} ».")
+        return qualifier
+
+    def describe_values(self, criterion: Criterion, code: str, values: Sequence[str]) -> list[str]:
+        """Return the French words for the values of a qualifier. They are read from the database once."""
+        key = (criterion.code, code, *values)
+        if key not in self._words:
+            self._words[key] = self.get_qualifier(criterion, code).describe(values, self.asking)
+        return self._words[key]
+
+
+def _check_shape(condition: Condition, criterion: Criterion) -> None:
+    """Raise QuestionError if a condition has a period or a link that its criterion would ignore."""
+    period = condition.period
+    knows_period = criterion.can_be_current if period.is_now else criterion.is_dated
+    if (period != EVER and not knows_period) or (condition.linked and not criterion.is_link):
+        raise QuestionError(UNREADABLE)

@@ -1,0 +1,54 @@
+"""The list view that answers a question, and the address that asks one."""
+
+from __future__ import annotations
+
+from functools import cached_property
+
+from django.db.models import Q, QuerySet
+from django.urls import reverse
+
+from association.involvements.asking import Asking, QuestionError
+from association.questions.answers import NOBODY, Answerer
+from association.questions.question import QUESTION_PARAM, Condition, Group, dump_question, load_question
+from cms.backoffice.filters import get_as_of_date
+from cms.backoffice.views.listing import RecordIndexView
+from cms.core.dated import today
+
+
+def build_list_url(list_name: str, *parts: Condition | Group, **parameters: object) -> str:
+    """Return the address of the list "person" or "organisation", for the records that match all the parts."""
+    return reverse(f"{list_name}:index", query={QUESTION_PARAM: dump_question(Group(parts)), **parameters})
+
+
+class QuestionIndexView(RecordIndexView):
+    """The list of people or of organisations, whose address holds a question."""
+
+    own_params = (*RecordIndexView.own_params, QUESTION_PARAM)
+    #: What the list opens on, unless its address has a question or a search.
+    default_question = Group()
+
+    @cached_property
+    def answerer(self) -> Answerer:
+        return Answerer(Asking(self.model, self.request.user, get_as_of_date(self.request) or today()))
+
+    @cached_property
+    def question(self) -> Group:
+        """The question of the address. Reading it raises QuestionError if it is malformed."""
+        if text := self.request.GET.get(QUESTION_PARAM):
+            return load_question(text)
+        return Group() if self.is_searching else self.default_question
+
+    @cached_property
+    def answer(self) -> tuple[Q, list[str]]:
+        """The filter of the question, and why it cannot be answered, if so."""
+        try:
+            return self.answerer.build_filter(self.question), []
+        except QuestionError as error:
+            return NOBODY, [str(error)]
+
+    @cached_property
+    def filter_errors(self) -> list[str]:
+        return [*self.answer[1], *super().filter_errors]
+
+    def filter_queryset(self, queryset: QuerySet) -> QuerySet:
+        return super().filter_queryset(queryset).filter(self.answer[0])

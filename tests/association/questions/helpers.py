@@ -1,0 +1,11 @@
+from association.involvements.asking import Asking
+from association.questions.answers import Answerer
+from association.questions.question import Group, dump_question, load_question
+from cms.core.dated import today
+
+
+def ask(model, user, *parts, on=None):
+    """Return the set of records that match all the parts, once these have been through an address."""
+    question = load_question(dump_question(Group(parts)))
+    answerer = Answerer(Asking(model, user, on or today()))
+    return set(model.objects.filter(answerer.build_filter(question)))
