@@ -14,7 +14,7 @@ class Criterion:
     Attributes:
         code: Its name in addresses and saved lists, which never changes.
         label: Its French name.
-        noun: One row, with its article, as it reads after « avec »: « un rôle dans un groupe ».
+        noun: One row, with its article, as it reads after « avec »: « un rôle dans un groupe ».
         qualifiers: What narrows the rows, such as their group.
         includes_sites: Whether a legal entity has the rows of its sites.
         applies_to_sites: Whether the people of a site are people of a legal entity that has a row.

@@ -70,7 +70,7 @@ class Selection(Qualifier):
     def describe(self, values: Sequence[str], asking: Asking) -> list[str]:
         labels = self.get_labels(values, asking)
         if not labels.keys() >= set(values):
-            raise QuestionError(f"« {self.label} » cite une valeur qui a été supprimée ou fusionnée.")
+            raise QuestionError(f"« {self.label} » cite une valeur qui a été supprimée ou fusionnée.")
         return [labels[value] for value in values]
 
 
@@ -127,7 +127,7 @@ class Case:
 
 @dataclass(frozen=True)
 class Cases(Selection):
-    """Choices that no single field holds, such as « en retard »."""
+    """Choices that no single field holds, such as « en retard »."""
 
     cases: Mapping[str, Case]
 
@@ -146,8 +146,8 @@ class Text(Qualifier):
 
     def describe(self, values: Sequence[str], asking: Asking) -> list[str]:
         if len(values) > 1 or not 0 < len(values[0].strip()) <= MAX_TEXT_LENGTH:
-            raise QuestionError(f"« {self.label} » attend un texte de {MAX_TEXT_LENGTH} caractères au plus.")
-        return [f"« {values[0]} »"]
+            raise QuestionError(f"« {self.label} » attend un texte de {MAX_TEXT_LENGTH} caractères au plus.")
+        return [f"« {values[0]} »"]
 
     def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
         """Compare the distinct texts in Python: our two databases ignore accents in no common way."""
@@ -172,11 +172,11 @@ class Range(Qualifier):
         try:
             lowest, highest = map(self.build_field().clean, values)
         except (ValidationError, ValueError) as error:
-            raise QuestionError(f"Les bornes de « {self.label} » ne sont pas valides.") from error
+            raise QuestionError(f"Les bornes de « {self.label} » ne sont pas valides.") from error
         if lowest is None and highest is None:
-            raise QuestionError(f"« {self.label} » attend au moins une borne.")
+            raise QuestionError(f"« {self.label} » attend au moins une borne.")
         if lowest is not None and highest is not None and lowest > highest:
-            raise QuestionError(f"Les bornes de « {self.label} » sont inversées.")
+            raise QuestionError(f"Les bornes de « {self.label} » sont inversées.")
         return lowest, highest
 
 

@@ -271,7 +271,7 @@ class Involvement[Row: Model](Criterion):
         if self.start and self.end:
             rows = rows.filter(active_on_q(asking.day, self.start, self.end))
         elif not asking.is_today:
-            raise QuestionError(f"« {self.label} » : ce qui est en cours n’est connu que pour aujourd’hui.")
+            raise QuestionError(f"« {self.label} » : ce qui est en cours n’est connu que pour aujourd’hui.")
         return rows.filter(self.get_current_filter() or Q()) if asking.is_today else rows
 
     def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[Row]:

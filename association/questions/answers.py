@@ -25,7 +25,7 @@ class Answerer:
     """Turns the parts of a question into filters, for one user, one model and one day.
 
     Its methods raise QuestionError if a part names something that is deleted, switched off or unreadable.
-    The whole question then matches nobody: without that part, a « sans » would let in whom it was to exclude.
+    The whole question then matches nobody: without that part, a « sans » would let in whom it was to exclude.
     """
 
     def __init__(self, asking: Asking) -> None:
@@ -88,9 +88,9 @@ class Answerer:
     def get_qualifier(self, criterion: Criterion, code: str) -> Qualifier:
         qualifier = next((qualifier for qualifier in criterion.qualifiers if qualifier.code == code), None)
         if qualifier is None:
-            raise QuestionError(f"La condition « {criterion.label} » cite une précision qui n’existe plus.")
+            raise QuestionError(f"La condition « {criterion.label} » cite une précision qui n’existe plus.")
         if not qualifier.is_askable(self.asking):
-            raise QuestionError(f"Vos rôles ne permettent pas de lire « {qualifier.label} ».")
+            raise QuestionError(f"Vos rôles ne permettent pas de lire « {qualifier.label} ».")
         return qualifier
 
     def describe_values(self, criterion: Criterion, code: str, values: Sequence[str]) -> list[str]:

@@ -25,7 +25,7 @@ class Field(Criterion):
     """Something that the record itself says. It has today's value, whatever the day of the question.
 
     Args:
-        noun: Its name with a definite article, as it reads after « dont »: « la profession ».
+        noun: Its name with a definite article, as it reads after « dont »: « la profession ».
         qualifier: Its code, its label and its value. A condition without a value asks whether there is one.
         get_links: Returns the rows of the records that have a value. By default, they are all the records.
     """
@@ -106,9 +106,9 @@ class Criteria:
         if criterion is None:
             raise QuestionError("Une condition porte sur un champ qui a été supprimé.")
         if not _is_on(criterion):
-            raise QuestionError(f"La condition « {criterion.label} » appartient à un module désactivé.")
+            raise QuestionError(f"La condition « {criterion.label} » appartient à un module désactivé.")
         if not criterion.is_askable(self.asking):
-            raise QuestionError(f"Vos rôles ne permettent pas de lire « {criterion.label} ».")
+            raise QuestionError(f"Vos rôles ne permettent pas de lire « {criterion.label} ».")
         return criterion
 
 

@@ -28,7 +28,7 @@ MAX_CONDITIONS = 20
 MAX_MONTHS = 600
 MAX_DEPTH = 6
 CONDITION_KEYS = frozenset({"is", "not", "where", "now", "months", "from", "to", "that"})
-UNREADABLE = "Cette question est illisible : son adresse est peut-être incomplète."
+UNREADABLE = "Cette question est illisible : son adresse est peut-être incomplète."
 
 
 @dataclass(frozen=True)

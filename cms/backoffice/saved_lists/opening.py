@@ -25,7 +25,7 @@ def open_list(saved_list: SavedList, user: User) -> RecordIndexView:
     """
     url_name = f"{saved_list.list_name}:index"
     if not is_url_available(url_name):
-        raise BusinessRuleError(f"La liste « {saved_list} » appartient à un module désactivé.")
+        raise BusinessRuleError(f"La liste « {saved_list} » appartient à un module désactivé.")
     request = HttpRequest()
     request.method = "GET"
     request.path = reverse(url_name)
@@ -35,8 +35,8 @@ def open_list(saved_list: SavedList, user: User) -> RecordIndexView:
     viewset = resolve(request.path).func.view_initkwargs["viewset"]  # type: ignore[attr-defined]
     view = viewset.build_index_view(request)
     if not view.user_has_any_permission(view.any_permission_required):
-        raise BusinessRuleError(f"Vos rôles ne permettent pas d’ouvrir la liste « {saved_list} ».")
+        raise BusinessRuleError(f"Vos rôles ne permettent pas d’ouvrir la liste « {saved_list} ».")
     if view.filter_errors:
         reasons = " ".join(view.filter_errors)
-        raise BusinessRuleError(f"La liste « {saved_list} » ne sélectionne personne. {reasons}")
+        raise BusinessRuleError(f"La liste « {saved_list} » ne sélectionne personne. {reasons}")
     return view
