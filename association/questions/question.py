@@ -102,8 +102,8 @@ def load_question(text: str) -> Group:
 
 
 def check_size(question: Group) -> None:
-    """Raise QuestionError if a question has more than MAX_CONDITIONS conditions."""
-    count = len(list(question.iter_conditions()))
+    """Raise QuestionError past MAX_CONDITIONS conditions. A link counts as its parts."""
+    count = len([part for part in question.iter_conditions() if not (part.linked and part.linked.parts)])
     if count > MAX_CONDITIONS:
         raise QuestionError(
             f"Une question a {MAX_CONDITIONS} conditions au plus, et celle-ci en a {count}. "
