@@ -15,6 +15,10 @@ class Criterion:
         code: Its name in addresses and saved lists, which never changes.
         label: Its French name.
         noun: One row, with its article, as it reads after « avec »: « un rôle dans un groupe ».
+            It loses that article after « sans », so write a yes/no or plural field likewise: « un compte »,
+            « une étiquette ». With a definite article, it reads after « dont »: « la profession est… ».
+            Without a noun, a sentence quotes the label.
+        current_words: What follows the noun for the rows that hold today.
         qualifiers: What narrows the rows, such as their group.
         includes_sites: Whether a legal entity has the rows of its sites.
         applies_to_sites: Whether the people of a site are people of a legal entity that has a row.
@@ -24,6 +28,7 @@ class Criterion:
     code: str
     label: str
     noun = ""
+    current_words = "en cours"
     qualifiers: Sequence[Qualifier] = ()
     includes_sites = True
     applies_to_sites = True
