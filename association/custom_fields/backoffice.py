@@ -72,7 +72,7 @@ class CustomFieldForm(WagtailAdminModelForm):
             choice_uses = uses.get_uses(self.instance, code)
             if refusal := get_refusal(uses.check_not_needed, label, choice_uses):
                 raise forms.ValidationError(refusal)
-            warnings += uses.describe_broken_views(label, choice_uses)
+            warnings += uses.describe_broken_lists(label, choice_uses)
         if warnings and self.data.get("read_warnings") != " ".join(warnings):
             data = cast(QueryDict, self.data).copy()
             self.data = data
@@ -92,7 +92,7 @@ class ConvertFieldView(TransitionView):
     def get_consequences(self):
         return [
             "Le champ se filtrera par un minimum et un maximum. Il ne pourra plus redevenir un texte.",
-            *uses.describe_broken_views(self.object.label, uses.get_uses(self.object)),
+            *uses.describe_broken_lists(self.object.label, uses.get_uses(self.object)),
         ]
 
 
@@ -114,7 +114,7 @@ class DeleteFieldView(TransitionView):
         erasure = f"Sa valeur est effacée définitivement sur {format_count(count, 'fiche')}."
         return [
             erasure if count else "Aucune fiche n’est concernée.",
-            *uses.describe_broken_views(label, field_uses),
+            *uses.describe_broken_lists(label, field_uses),
         ]
 
     def get_detail_url(self, record):

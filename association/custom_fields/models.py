@@ -81,7 +81,7 @@ class CustomField(models.Model):
 
     @property
     def key(self) -> str:
-        """The key of its value in `custom_values`, and its name in forms, filters and segments."""
+        """The key of its value in `custom_values`, and its name in forms and questions."""
         return f"custom_{self.pk}"
 
     @property

@@ -28,7 +28,7 @@ def update_values(stored: Mapping[str, str], changes: Mapping[str, object]) -> d
 def update_choices(choices: Sequence[Sequence[str]], labels: Sequence[str]) -> list[list[str]]:
     """Return the [code, label] pairs of a list of choices after its labels were edited.
 
-    Records and segments store the code, which is the choice's first label. A choice keeps its code when it
+    Records and saved lists store the code, which is the choice's first label. A choice keeps its code when it
     moves. It also keeps it when its line is rewritten in place, provided that no line is added or removed.
     """
     codes = {label: code for code, label in choices}

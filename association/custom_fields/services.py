@@ -85,7 +85,7 @@ def convert_to_number(*, field: CustomField, user: AbstractUser) -> None:
     """Turn a text field into a number field, with its values.
 
     Raises:
-        BusinessRuleError: It is not a text field, a segment uses it, or a value is not a number.
+        BusinessRuleError: It is not a text field, something needs it, or a value is not a number.
     """
     field = CustomField.objects.select_for_update().get(pk=field.pk)
     check_is_text(field)
@@ -115,7 +115,7 @@ def delete_field(*, field: CustomField, user: AbstractUser) -> None:
     """Delete a field and erase its value from every record.
 
     Raises:
-        BusinessRuleError: Something needs the field, such as a newsletter segment (see uses.py).
+        BusinessRuleError: Something needs the field, such as a rate of dues (see uses.py).
     """
     check_not_needed(field.label, get_uses(field))
     rows = field.get_records().select_for_update(of=("self",)).only("custom_values").order_by("pk")

@@ -5,11 +5,15 @@ An app registers its function from a module that Django always loads, such as `m
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 
 from association.custom_fields.models import CustomField
+from association.involvements.asking import QuestionError
+from association.questions.question import QUESTION_PARAM, load_question
 from cms.backoffice.models import SavedList
+from cms.backoffice.saved_lists.uses import get_uses as get_list_uses
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_list
 
@@ -19,7 +23,7 @@ class FieldUse:
     """One thing that depends on a field.
 
     Attributes:
-        name: Its French name, with its article: « le segment de newsletter « Relecteurs » ».
+        name: Its French name, with its article: « la liste enregistrée « Relecteurs » ».
         choices: The codes of the field's choices that it names.
         is_blocking: Whether the deletion is refused. Otherwise the user is only warned.
     """
@@ -50,7 +54,7 @@ def check_not_needed(label: str, uses: Iterable[FieldUse]) -> None:
         raise BusinessRuleError(f"Modifiez d’abord ce qui utilise « {label} » : {format_list(names)}.")
 
 
-def describe_broken_views(label: str, uses: Iterable[FieldUse]) -> list[str]:
+def describe_broken_lists(label: str, uses: Iterable[FieldUse]) -> list[str]:
     """Return a French warning for each use that does not block the deletion."""
     return [
         f"Sans « {label} », {use.name} n’affichera plus aucune ligne." for use in uses if not use.is_blocking
@@ -58,10 +62,20 @@ def describe_broken_views(label: str, uses: Iterable[FieldUse]) -> list[str]:
 
 
 @register
-def find_saved_views(field: CustomField) -> Iterator[FieldUse]:
-    """Yield the saved views, of any user, that filter on a field or a tag."""
-    names = {field.key, f"{field.key}_min", f"{field.key}_max"}
-    for view in SavedList.objects.select_related("user"):
-        if names & {*view.parameters, *view.parameters.get("tags", ())}:
-            name = f"la vue enregistrée « {view} » ({view.user})"
-            yield FieldUse(name, view.parameters.get(field.key, ()), is_blocking=False)
+def find_saved_lists(field: CustomField) -> Iterator[FieldUse]:
+    """Yield the saved lists, of any user, that name a field or a tag. One that is in use needs it."""
+    for saved_list in SavedList.objects.select_related("user"):
+        named_values = list(_iter_named_values(saved_list))
+        if any(field.key in (name, *values) for name, values in named_values):
+            choices = [value for name, values in named_values if name == field.key for value in values]
+            name = f"la liste enregistrée « {saved_list} » ({saved_list.user or 'équipe'})"
+            yield FieldUse(name, choices, is_blocking=bool(get_list_uses(saved_list)))
+
+
+def _iter_named_values(saved_list: SavedList) -> Iterator[tuple[str, Sequence[str]]]:
+    """Yield the name and the values of each parameter of a list, and of each condition of its question."""
+    yield from saved_list.parameters.items()
+    for text in saved_list.parameters.get(QUESTION_PARAM, ()):
+        with suppress(QuestionError):
+            for condition in load_question(text).iter_conditions():
+                yield condition.code, [value for values in condition.values.values() for value in values]

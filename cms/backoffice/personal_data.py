@@ -281,7 +281,7 @@ declare_table(
     erasure=Erasure.DELETE,
     account=("user",),
     texts=("name", "parameters"),
-    export_columns={"Nom de la vue": "name"},
+    export_columns={"Nom de la liste": "name"},
 )
 declare_table(
     "imports.ImportAnswer",

@@ -23,7 +23,7 @@ from cms.backoffice.mail import dashboard_panels as mail_cards  # noqa: F401 (jo
 from cms.backoffice.mail.viewsets import messages
 from cms.backoffice.menu import build_sidebar
 from cms.backoffice.module_settings import ModulesView
-from cms.backoffice.saved_lists.views import SaveViewView
+from cms.backoffice.saved_lists.views import DeleteListView, EditListView, SaveListView
 from cms.backoffice.security import security_event_viewset as security_events
 from cms.backoffice.trash import deletions
 from cms.backoffice.trash.views import trash_viewset
@@ -92,8 +92,12 @@ def register_issued_document_url():
 
 
 @hooks.register("register_admin_urls")
-def register_saved_views():
-    return [path("vues/", SaveViewView.as_view(), name="save_list_view")]
+def register_saved_lists():
+    return [
+        path("listes/enregistrer/<slug:list_name>/", SaveListView.as_view(), name="saved_list_add"),
+        path("listes/<int:pk>/", EditListView.as_view(), name="saved_list_edit"),
+        path("listes/<int:pk>/supprimer/", DeleteListView.as_view(), name="saved_list_delete"),
+    ]
 
 
 # With `order=-1`, the panels of added apps come afterwards, and are kept.

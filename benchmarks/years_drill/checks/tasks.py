@@ -61,7 +61,7 @@ def _has_action_form(page: Page) -> bool:
     """Return whether a page has a form that acts on records, unlike the one that saves the view of a list."""
     for form in page.forms:
         try:
-            if form.buttons and resolve(form.action.partition("?")[0]).view_name != "save_list_view":
+            if form.buttons and resolve(form.action.partition("?")[0]).view_name != "saved_list_add":
                 return True
         except Resolver404:
             continue

@@ -1,7 +1,7 @@
-"""The list view of `RecordViewSet`: search, filters, columns, saved views, actions and export.
+"""The list view of `RecordViewSet`: search, filters, columns, saved lists, actions and export.
 
-The state of a list is in its URL: `q`, the filters, `ordering` and `columns`. A `SavedList` is a user's name
-for these parameters.
+The state of a list is in its URL: `q`, the filters, `ordering` and `columns`. A `SavedList` is a name for
+these parameters.
 
 - A column's cell template is not used. For special content, return `format_html()` from its accessor.
 - An export has all the columns of `export` or, with `shown=1` or a selection, those of the screen. Use
@@ -58,7 +58,7 @@ DISPLAY_PARAMS = ("ordering", "columns", "export", "shown", SELECTION_PARAM, "_w
 
 
 class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
-    """The list of a model's records. Its whole state is in the URL, so a saved view is a query string."""
+    """The list of a model's records. Its whole state is in the URL, so a saved list is a query string."""
 
     template_name = "cms/backoffice/lists/index.html"
     results_template_name = "cms/backoffice/lists/results.html"
@@ -136,13 +136,15 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         return active_filters
 
     @cached_property
-    def saved_views(self) -> list[SavedList]:
-        return list(SavedList.objects.filter(user=self.request.user, list_name=self.viewset.url_namespace))
+    def saved_lists(self) -> list[SavedList]:
+        return list(
+            SavedList.objects.visible_to(self.request.user).filter(list_name=self.viewset.url_namespace)
+        )
 
     @cached_property
-    def current_saved_view(self) -> SavedList | None:
+    def current_saved_list(self) -> SavedList | None:
         parameters = dict(self.parameters.lists())
-        return next((view for view in self.saved_views if view.parameters == parameters), None)
+        return next((saved for saved in self.saved_lists if saved.parameters == parameters), None)
 
     @cached_property
     def export_columns(self) -> list[tuple[str, Any]]:

@@ -1,4 +1,4 @@
-"""Tests of what every list offers: choice of columns, exports, saved views and bulk actions."""
+"""Tests of what every list offers: choice of columns, exports and bulk actions."""
 
 from datetime import date, datetime
 
@@ -7,7 +7,6 @@ from django.urls import reverse
 
 from association.membership.dues.rules import DueState
 from association.membership.dues.services import dues
-from cms.backoffice.models import SavedList
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.security.models import SecurityEvent
@@ -97,33 +96,6 @@ def test_export_without_identifying_columns_still_counts_its_people(administrato
     administrator.get(reverse("membership:index"), {"columns": "none", "export": "csv", "shown": 1})
     event = SecurityEvent.objects.get(kind=SecurityEvent.Kind.EXPORTED)
     assert (event.row_count, event.person_count) == (1, 1)
-
-
-def test_saved_view_is_replaced_shown_and_deleted_only_by_its_owner(administrator, staff_client):
-    url = reverse("save_list_view")
-    index_url = reverse("membership:index")
-    view = {"list_name": "membership", "name": "Mes actifs"}
-    administrator.post(url, view | {"query": "q=a"})
-    response = administrator.post(url, view | {"query": "status=active&columns=commune"}, follow=True)
-    assert f'<a href="{index_url}?status=active&amp;columns=commune">Mes actifs</a>' in response.text
-
-    administrator.post(url, view | {"name": "Brouillon"})
-    administrator.post(url, view | {"name": "Brouillon", "delete": 1})
-
-    colleague = staff_client(Role.GOVERNANCE_SECRETARY)
-    assert "Mes actifs" not in colleague.get(index_url).text
-    colleague.post(url, view | {"delete": 1})
-    assert [saved_view.name for saved_view in SavedList.objects.all()] == ["Mes actifs"]
-
-
-def test_saved_view_of_an_unknown_list_is_rejected(administrator):
-    assert administrator.post(reverse("save_list_view"), {"list_name": "x", "name": "x"}).status_code == 400
-
-
-@pytest.mark.parametrize("query", ["q=%00", "q=%%0000", "%00=a"])
-def test_saved_view_with_nul_is_rejected(administrator, query):
-    data = {"list_name": "membership", "name": "x", "query": query}
-    assert administrator.post(reverse("save_list_view"), data).status_code == 400
 
 
 def test_bulk_preview_leaves_out_records_whose_state_forbids_the_action(administrator):

@@ -115,7 +115,7 @@ def test_purged_merge_journal_keeps_only_account_ids():
     entries = [
         {"model": "people.person", "before": {"user_id": 7, "last_name": "Durand"}},
         {"model": "people.person", "before": {"user_id": None}},
-        {"model": "backoffice.savedview", "before": {"user_id": 8}},
+        {"model": "backoffice.savedlist", "before": {"user_id": 8}},
     ]
     merge = create_row("merging.Merge", journal={"entries": entries})
     purge_journals(Merge.objects.all())
