@@ -159,6 +159,23 @@ class Text(Qualifier):
 
 
 @dataclass(frozen=True)
+class NormalisedText(Text):
+    """A text that is stored in one form, so that the database can compare it. Use it for a large table.
+
+    Attributes:
+        normalise: Puts a value in that form.
+    """
+
+    normalise: Callable[[str], str]
+
+    def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
+        words = self.normalise(values[0]).split()
+        if not words:
+            return rows.none()
+        return rows.filter(Q(*((f"{self.path}__contains", word) for word in words)))
+
+
+@dataclass(frozen=True)
 class Range(Qualifier):
     """The base class of the qualifiers whose two values are bounds. Both are included, and one may be ""."""
 

@@ -119,7 +119,7 @@ class Involvement[Row: Model](Criterion):
         permissions: A user needs one of these, as on the screens of the app itself.
         person: The lookups from a row to a person. They may name annotations of `get_rows()`.
         organisation: The same for an organisation.
-        asked_as: The code of another involvement whose condition finds these rows, if this one needs none.
+        asked_as: The code of another criterion whose condition finds these rows, if this one needs none.
         only_narrows: Whether its own `filter_by_record()` finds no row beyond those of these lookups.
             A record to which they lead from no row is then spared its query.
         start: The lookup of the date, or the time, of the row. Without one, it is not in the thread.

@@ -7,16 +7,18 @@ An app declares the fields in its own `criteria.py`:
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any
 
-from django.db.models import Model
+from django.db.models import Model, Q, Value
+from django.db.models.functions import Replace
 
 from association.involvements.asking import Asking, Link, Period, QuestionError
 from association.involvements.criterion import Criterion
-from association.involvements.qualifiers import Qualifier
+from association.involvements.qualifiers import NormalisedText, Qualifier, Text
 from association.involvements.registry import Involvement, get_all_involvements
 from cms.core.modules import is_available
 
@@ -55,6 +57,50 @@ class Field(Criterion):
         if self.find_links:
             return self.find_links(asking)
         return [Link(asking.model._default_manager.all(), "pk")]
+
+
+class Trait(Criterion):
+    """Something that the record has or lacks, and that takes no value: « avec un compte ».
+
+    Args:
+        get_links: Returns the rows of the records that have it.
+    """
+
+    includes_sites = False
+    applies_to_sites = False
+
+    def __init__(self, code: str, label: str, noun: str, get_links: Callable[[Asking], list[Link]]) -> None:
+        self.code = code
+        self.label = label
+        self.noun = noun
+        self.find_links = get_links
+
+    def is_askable(self, asking: Asking) -> bool:
+        return True
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        return self.find_links(asking)
+
+
+def link_records(condition: Q) -> Callable[[Asking], list[Link]]:
+    """Return the `get_links` of a field or a trait, given the filter for the records that have it."""
+    return lambda asking: [Link(asking.model._default_manager.filter(condition), "pk")]
+
+
+def build_text_field(noun: str, code: str, label: str, path: str) -> Field:
+    """Return the field for a text of the record, which may be blank."""
+    return Field(noun, Text(code, label, path), link_records(Q((f"{path}__gt", ""))))
+
+
+def build_phone_field() -> Field:
+    """Return the field for the record's `phone`. A number is found however its digits are spaced."""
+
+    def get_links(asking: Asking) -> list[Link]:
+        records = asking.model._default_manager.exclude(phone="")
+        return [Link(records.annotate(digits=Replace("phone", Value(" "))), "pk")]
+
+    keep_digits = partial(re.sub, r"[^0-9]", "")
+    return Field("le téléphone", NormalisedText("phone", "Téléphone", "digits", keep_digits), get_links)
 
 
 FieldFinder = Callable[[type[Model]], Iterable[Criterion]]
