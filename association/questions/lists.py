@@ -23,6 +23,8 @@ def build_list_url(list_name: str, *parts: Condition | Group, **parameters: obje
 class QuestionIndexView(RecordIndexView):
     """The list of people or of organisations, whose address holds a question."""
 
+    template_name = "association/questions/index.html"
+    results_template_name = "association/questions/results.html"
     own_params = (*RecordIndexView.own_params, QUESTION_PARAM)
     #: What the list opens on, unless its address has a question or a search.
     default_question = Group()

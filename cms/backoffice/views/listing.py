@@ -108,6 +108,11 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         """The same parameters, for the hidden fields of a form."""
         return [(name, value) for name, values in self.parameters.lists() for value in values]
 
+    @property
+    def kept_pairs(self) -> list[tuple[str, str]]:
+        """Those that a search or a filter keeps, since they have no field in its form."""
+        return [(name, value) for name, value in self.parameter_pairs if name in self.own_params]
+
     @cached_property
     def filter_fields(self) -> list[BoundField]:
         """The filters in the order of their declaration, except that the inherited date comes last."""
