@@ -14,10 +14,14 @@ MEETINGS = 4
 PRESENCES = ("on_site", "remote", "on_site", "excused", "absent", "")
 
 
-def fill(number):
-    """That many people, each in a group since 2023, one in fifty to lead it, and its meetings."""
+def clear():
     for model in (Invitee, GroupMeeting, GroupRole, WorkingGroup):
         model.objects.all().delete()
+
+
+def fill(number):
+    """That many people, each in a group since 2023, one in fifty to lead it, and its meetings."""
+    clear()
     people.fill(number)
     groups = WorkingGroup.objects.bulk_create(
         WorkingGroup(name=f"Groupe {rank}", slug=f"groupe-{rank}", kind="specialty") for rank in range(GROUPS)

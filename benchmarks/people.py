@@ -14,14 +14,14 @@ ORGANISATIONS = 200
 DUPLICATE_INTERVAL = 100
 
 
-def fill(number):
-    """Make that many people around two hundred organisations, in place of those there were."""
+def fill(number, organisation_count=ORGANISATIONS):
+    """Make that many people around some organisations, in place of those there were."""
     measuring.progress(f"Creating {number} people")
-    _fill(number)
+    _fill(number, organisation_count)
     measuring.vacuum()
 
 
-def _fill(number):
+def _fill(number, organisation_count):
     call_command("load_reference", verbosity=0)
     for model in (Person, Organisation):
         model.objects.all().delete()
@@ -34,7 +34,7 @@ def _fill(number):
             kind=Organisation.Kind.LEGAL_ENTITY,
             department=departments[rank % len(departments)],
         )
-        for rank in range(ORGANISATIONS)
+        for rank in range(organisation_count)
     ]
     for organisation in organisations:
         organisation.prepare_for_save()
@@ -58,7 +58,7 @@ def _fill(number):
         [
             Affiliation(
                 person=person,
-                organisation=organisations[rank % ORGANISATIONS],
+                organisation=organisations[rank % organisation_count],
                 function="Praticien hospitalier",
                 start_on=date(2022, 1, 3),
                 main=True,
