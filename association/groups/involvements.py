@@ -38,7 +38,11 @@ from association.groups.outcomes import (
     WithdrawInvitation,
 )
 from association.groups.permissions import MEETING_DETAILS_PERMISSIONS
+from association.groups.qualifiers import build_group_qualifier
+from association.groups.represented import join_main_posts
+from association.involvements.asking import Asking, Link, Period
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind
+from association.involvements.qualifiers import Choices
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import (
     add_parties,
@@ -51,7 +55,7 @@ from association.involvements.sentences import (
 from association.involvements.year import Year, YearFacts
 from association.people.models import Affiliation
 from cms.backoffice.display import Tone, link_to_record, status_tag
-from cms.core.dated import ends_after_q, today
+from cms.core.dated import active_on_q, ends_after_q, today
 from cms.core.french import format_count, french_date
 
 Role = GroupRole.Role
@@ -78,6 +82,11 @@ class GroupRoles(Involvement[GroupRole]):
 
     code = "group"
     label = "Groupes de travail"
+    noun = "un rôle dans un groupe"
+    qualifiers = (
+        build_group_qualifier("group"),
+        Choices("role", "Rôle", "role", Role.choices, default=sorted(Role.member_roles())),
+    )
     model = GroupRole
     permissions = ("groups.view_grouprole",)
     topic = Topic.ROLES
@@ -132,6 +141,18 @@ class GroupRoles(Involvement[GroupRole]):
 
     def get_held_filter(self, change: Change) -> Q:
         return ends_after_q(max(change.on, today()))
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        """Count a role for each organisation that it represented during the period."""
+        roles = GroupRole.objects.annotate(told_start_on=F("start_on"), told_end_on=F("end_on"))
+        rows = self.filter_by_period(roles, period, asking)
+        if asking.is_person:
+            return [Link(rows, "person")]
+        through_posts = join_main_posts(rows.filter(organisation=None), *period.get_bounds(asking.day))
+        return [Link(rows, "organisation"), Link(through_posts, "employer_id")]
+
+    def filter_current(self, rows: QuerySet[GroupRole], asking: Asking) -> QuerySet[GroupRole]:
+        return rows.filter(active_on_q(asking.day))
 
     def prepare(self, rows: QuerySet[GroupRole], reading: Reading) -> QuerySet[GroupRole]:
         rows = rows.select_related("group", "person", "organisation")

@@ -18,6 +18,8 @@ if TYPE_CHECKING:
 
 PERSON = "people.Person"
 ORGANISATION = "organisations.Organisation"
+#: Whoever sends newsletters may address the holders of a seat and the people who attended a course.
+SEND_NEWSLETTERS = "sending.add_campaign"
 
 
 class QuestionError(BusinessRuleError):

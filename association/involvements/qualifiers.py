@@ -32,12 +32,14 @@ class Qualifier:
     Attributes:
         code: Its name in addresses and saved lists, which never changes.
         permission: What a user needs in order to ask it, besides the right to ask its condition.
+        default: The values that apply while a condition gives none, such as every status but « annulée ».
     """
 
     code: str
     label: str
     _: KW_ONLY
     permission: str = ""
+    default: Sequence[str] = ()
 
     def is_askable(self, asking: Asking) -> bool:
         return not self.permission or asking.user.has_perm(self.permission)

@@ -242,6 +242,10 @@ class Involvement[Row: Model](Criterion):
     def is_dated(self) -> bool:
         return bool(self.start)
 
+    def is_condition(self, asking: Asking) -> bool:
+        """Return whether the list has this condition, whoever asks."""
+        return bool(self.person if asking.is_person else self.organisation) and not self.asked_as
+
     def is_askable(self, asking: Asking) -> bool:
         return self.is_readable(Reading(asking.model(), asking.user))
 

@@ -57,12 +57,17 @@ class Answerer:
         criterion = self.criteria.get(condition.code)
         _check_shape(condition, criterion)
         links = criterion.get_links(self.asking, condition.period)
-        for code, values in condition.values.items():
+        defaults = {each.code: each.default for each in criterion.qualifiers if each.default}
+        for code, values in {**defaults, **condition.values}.items():
             self.describe_values(criterion, code, values)
             qualifier = self.get_qualifier(criterion, code)
             links = [replace(link, rows=qualifier.filter(link.rows, values, self.asking)) for link in links]
         if condition.linked:
             other_side = self.other_side
+            if not criterion.is_askable(other_side.asking):
+                raise QuestionError(
+                    f"Vos rôles ne permettent pas de lire le détail de « {criterion.label} »."
+                )
             others = other_side.asking.model._default_manager.filter(
                 other_side.build_filter(condition.linked)
             )

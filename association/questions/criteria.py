@@ -126,10 +126,7 @@ class Criteria:
         self.asking = asking
         self.fields = _fields[asking.model]
         self.involvements = [
-            involvement
-            for involvement in get_all_involvements()
-            if (involvement.person if asking.is_person else involvement.organisation)
-            and not involvement.asked_as
+            involvement for involvement in get_all_involvements() if involvement.is_condition(asking)
         ]
 
     @cached_property

@@ -8,13 +8,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
-from django.db.models import Case, Exists, F, OuterRef, Prefetch, Q, QuerySet, When, Window
-from django.db.models.functions import RowNumber
+from django.db.models import Case, Exists, F, OuterRef, Prefetch, Q, QuerySet, Subquery, When, Window
+from django.db.models.functions import Coalesce, RowNumber, TruncDate
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
+from association.involvements.asking import EVER, SEND_NEWSLETTERS, Asking, Link, Period, build_days_filter
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind
+from association.involvements.qualifiers import Choices, DateRange
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.resending import on_new_address
 from association.involvements.sentences import add_parties, join_parts
@@ -22,8 +24,10 @@ from association.involvements.year import Year, YearFacts
 from cms.backoffice.display import link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import format_count
+from cms.site.pages.audiences import Audience
 from training.catalogue.event_access import MANAGE_EVENTS, filter_allowed
 from training.catalogue.models import Course
+from training.catalogue.qualifiers import build_session_qualifiers
 from training.registration.models import AttendanceMark, Certificate, Registration
 from training.registration.outcomes import (
     CancelSeat,
@@ -91,6 +95,13 @@ class Registrations(BaseRegistrations):
 
     code = "registration"
     label = "Inscriptions"
+    noun = "une inscription"
+    qualifiers = (
+        *build_session_qualifiers("session"),
+        Choices("state", "Statut", "state", State.choices, default=sorted(set(State) - State.withdrawn())),
+        DateRange("starts", "Début de la session", "session__starts_at"),
+    )
+    is_link = True
     person = ("person",)
     start = "happened_at"
     line = Line.OPEN
@@ -108,6 +119,15 @@ class Registrations(BaseRegistrations):
         )
         return super().get_rows().annotate(happened_at=Case(took_place, default="asked_at"))
 
+    def is_condition(self, asking: Asking) -> bool:
+        return True
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        rows = self.filter_by_period(self.filter_readable(self.get_rows(), asking.user), period, asking)
+        if asking.is_person:
+            return [Link(rows, "person", "organisation")]
+        return [Link(rows, "organisation", "person")]
+
     def summarise(self, rows: Sequence[Registration], reading: Reading) -> list[str]:
         items: list[str] = []
         for row in rows:
@@ -123,11 +143,47 @@ class StaffRegistrations(BaseRegistrations):
     code = "staff_registration"
     label = "Inscriptions à venir"
     organisation = ("organisation",)
+    asked_as = "registration"
     outcomes = {
         EventKind.LEAVING: (KeepMembersPrice(),),
         EventKind.ABSORPTION: (PassSeatToAbsorber(), KeepSeatOfAbsorbed()),
     }
     unaffected_by = ALL_EVENTS - {EventKind.LEAVING, EventKind.ABSORPTION}
+
+
+def _reads_all_attendance(asking: Asking) -> bool:
+    counts_only = not asking.is_person and asking.user.has_perm(VIEW_COUNTS)
+    return counts_only or asking.user.has_perm(VIEW_REGISTRATIONS)
+
+
+def _get_open_courses(asking: Asking) -> QuerySet[Course]:
+    """Return the courses whose attendance a user may ask about.
+
+    Whoever only sends newsletters never learns who came to an event for the general public, which may
+    reveal an illness.
+    """
+    if _reads_all_attendance(asking):
+        return Course.objects.all()
+    is_open = Q(pk=None)
+    if asking.user.has_perm(MANAGE_EVENTS):
+        is_open |= Q(kind=Course.Kind.EVENT)
+    if asking.user.has_perm(SEND_NEWSLETTERS):
+        is_open |= Q(audience=Audience.PROFESSIONALS)
+    return Course.objects.filter(is_open)
+
+
+def _get_named_courses(asking: Asking) -> QuerySet[Course]:
+    """Return those that the user may name. Without the catalogue, they know the titles that records tell."""
+    courses = _get_open_courses(asking)
+    if asking.user.has_perm("catalogue.view_course"):
+        return courses
+    marks = AttendanceMark.objects.filter(
+        slot__session__course=OuterRef("pk"), present=True, registration__organisation__isnull=False
+    )
+    is_known = Q(Exists(marks))
+    if asking.user.has_perm(MANAGE_EVENTS):
+        is_known |= Q(kind=Course.Kind.EVENT)
+    return courses.filter(is_known)
 
 
 @register
@@ -136,12 +192,22 @@ class SessionsAttended(Involvement[AttendanceMark]):
 
     code = "training"
     label = "Formations et événements suivis"
+    noun = "une présence à une formation ou à un événement"
+    qualifiers = (
+        *build_session_qualifiers("session", _get_named_courses),
+        Choices(
+            "outcome",
+            "Émargement",
+            "state",
+            [(State.ATTENDED, "Clôturé"), (State.CONFIRMED, "Pas encore clôturé")],
+        ),
+    )
     model = AttendanceMark
     permissions = (VIEW_COUNTS, VIEW_REGISTRATIONS, MANAGE_EVENTS)
     topic = Topic.TRAINING
     organisation = ("registration__organisation",)
     only_narrows = True
-    start = "slot__day"
+    start = "attended_on"
     last_date_label = "Dernière formation"
     absence_label = "Aucune formation suivie"
     unaffected_by = ALL_EVENTS
@@ -150,7 +216,37 @@ class SessionsAttended(Involvement[AttendanceMark]):
         corrections = AttendanceMark.objects.filter(
             registration=OuterRef("registration"), slot=OuterRef("slot"), pk__gt=OuterRef("pk")
         )
-        return AttendanceMark.objects.filter(~Exists(corrections), present=True)
+        return AttendanceMark.objects.filter(~Exists(corrections), present=True).annotate(
+            attended_on=F("slot__day")
+        )
+
+    def is_condition(self, asking: Asking) -> bool:
+        return True
+
+    def is_askable(self, asking: Asking) -> bool:
+        if not asking.is_person:
+            return super().is_askable(asking)
+        return any(map(asking.user.has_perm, (VIEW_REGISTRATIONS, MANAGE_EVENTS, SEND_NEWSLETTERS)))
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        """Return registrations, whose state spares reading the marks of a session that is closed."""
+        first_day, last_day = period.get_bounds(asking.day)
+        rows = Registration.objects.all()
+        marks = self.get_rows().filter(registration=OuterRef("pk"))
+        is_settled = Q(state=State.ATTENDED)
+        if period != EVER or not asking.is_today:
+            marks = marks.filter(build_days_filter(marks, "slot__day", first_day, last_day))
+            has_started = build_days_filter(rows, "session__starts_at", None, last_day)
+            rows = rows.filter(has_started, build_days_filter(rows, "session__ends_at", first_day, None))
+            is_settled &= build_days_filter(rows, "session__starts_at", first_day, None)
+            is_settled &= build_days_filter(rows, "session__ends_at", None, last_day)
+        if not _reads_all_attendance(asking):
+            rows = rows.filter(session__course__in=_get_open_courses(asking))
+        last_mark = Subquery(marks.order_by("-slot__day").values("slot__day")[:1])
+        attended = rows.filter(is_settled | Q(Exists(marks))).annotate(
+            attended_on=Coalesce(last_mark, TruncDate("session__ends_at"))
+        )
+        return [Link(attended, "person" if asking.is_person else "organisation")]
 
     def filter_readable(self, rows: QuerySet[AttendanceMark], user: User) -> QuerySet[AttendanceMark]:
         if user.has_perm(VIEW_COUNTS) or user.has_perm(VIEW_REGISTRATIONS):

@@ -4,15 +4,18 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import Case, DateField, F, Q, QuerySet, When
-from django.db.models.functions import Cast
+from django.db.models import Case, DateField, F, Q, QuerySet, Value, When
+from django.db.models.functions import Cast, Greatest
 from django.utils.html import format_html
 
 from association.governance import year_facts
 from association.governance.bodies.office_parts import split_office
 from association.governance.bodies.outcomes import SEAT_OUTCOMES
 from association.governance.models import Body, Mandate, Seat
+from association.governance.qualifiers import TermEndRange, build_body_qualifier
+from association.involvements.asking import SEND_NEWSLETTERS, Asking, Link, Period
 from association.involvements.events import ALL_EVENTS
+from association.involvements.qualifiers import Choices
 from association.involvements.registry import (
     Involvement,
     Line,
@@ -30,9 +33,10 @@ from association.involvements.sentences import (
 )
 from association.involvements.year import Year, YearFacts
 from cms.backoffice.display import link_to_record
-from cms.core.dated import ends_after_q, today
+from cms.core.dated import active_on_q, ends_after_q, today
 from cms.core.french import format_count
 
+VIEW_MANDATES = "governance.view_mandate"
 OFFICE_RANKS = {office: rank for rank, office in enumerate(Seat.Office.values)}
 
 
@@ -41,8 +45,16 @@ class Mandates(Involvement[Mandate]):
     code = "seat"
     carries_vote = True
     label = "Sièges dans les instances"
+    noun = "un siège dans une instance"
+    qualifiers = (
+        build_body_qualifier("seat__body", offered=~Q(kind=Body.Kind.ASSEMBLY)),
+        Choices("kind", "Qualité", "kind", Mandate.Kind.choices, permission=VIEW_MANDATES),
+        Choices("office", "Fonction", "seat__office", Seat.Office.choices, permission=VIEW_MANDATES),
+        TermEndRange("ends", "Fin ou renouvellement du mandat", "day_after_last", permission=VIEW_MANDATES),
+    )
+    is_link = True
     model = Mandate
-    permissions = ("governance.view_mandate",)
+    permissions = (VIEW_MANDATES,)
     topic = Topic.ROLES
     person = ("person",)
     organisation = ("represented_id",)
@@ -55,11 +67,11 @@ class Mandates(Involvement[Mandate]):
     outcomes = SEAT_OUTCOMES
     unaffected_by = ALL_EVENTS - SEAT_OUTCOMES.keys()
 
-    def get_rows(self) -> QuerySet[Mandate]:
+    def get_rows(self, on: date | None = None) -> QuerySet[Mandate]:
         # A mandate that an election ends lasts until the proclamation: see `Mandate.last_day`.
         next_day = Cast(F("end_on") + timedelta(days=1), DateField())
         by_election = When(end_reason=Mandate.EndReason.ELECTION, then=next_day)
-        rows = Mandate.objects.with_represented_id()
+        rows = Mandate.objects.with_represented_id(on)
         return rows.annotate(day_after_last=Case(by_election, default="end_on"))
 
     def prepare(self, rows: Any, reading: Reading) -> QuerySet[Mandate]:
@@ -80,6 +92,23 @@ class Mandates(Involvement[Mandate]):
 
     def get_current_filter(self) -> Q:
         return ends_after_q(today())
+
+    def is_askable(self, asking: Asking) -> bool:
+        return super().is_askable(asking) or (asking.is_person and asking.user.has_perm(SEND_NEWSLETTERS))
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        """Count an office for each organisation that its holder sat for during the period."""
+        first_day, last_day = period.get_bounds(asking.day)
+        rows = self.filter_by_period(self.get_rows(last_day), period, asking)
+        ways = {"represented_id": rows}
+        if first_day != last_day:
+            ways["formerly_represented_id"] = _join_former_board_seats(rows, first_day, last_day)
+        if asking.is_person:
+            return [Link(held, "person", path) for path, held in ways.items()]
+        return [Link(held, path, "person") for path, held in ways.items()]
+
+    def filter_current(self, rows: QuerySet[Mandate], asking: Asking) -> QuerySet[Mandate]:
+        return rows.filter(active_on_q(asking.day))
 
     def describe(self, row: Mandate, reading: Reading) -> Sentence:
         from association.governance.bodies.backoffice import mandate_actions
@@ -116,6 +145,23 @@ class Mandates(Involvement[Mandate]):
 
     def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
         return year_facts.get_seat_facts(year, Mandate.objects.all())
+
+
+def _join_former_board_seats(rows: QuerySet[Any], first_day: date | None, last_day: date) -> QuerySet[Any]:
+    """Return each office once for each other organisation that its holder sat for earlier in the period."""
+    offices = rows.filter(seat__body__kind=Body.Kind.EXECUTIVE_BOARD)
+    offices = offices.annotate(formerly_represented_id=F("person__mandates__organisation")).alias(
+        former_kind=F("person__mandates__seat__body__kind"),
+        former_start_on=F("person__mandates__start_on"),
+        former_end_on=F("person__mandates__end_on"),
+    )
+    return offices.filter(
+        Q(end_on=None) | Q(end_on__gt=F("former_start_on")),
+        Q(represented_id=None) | ~Q(represented_id=F("formerly_represented_id")),
+        former_kind=Body.Kind.BOARD,
+        former_start_on__lte=last_day,
+        former_end_on__gt=Greatest("start_on", Value(first_day or date.min)),
+    )
 
 
 def _describe_mandate(row: Mandate, reading: Reading) -> str:
