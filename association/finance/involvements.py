@@ -1,8 +1,9 @@
 """What a record tells of its invoices and payments, and its line « Reste dû »."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from datetime import date
-from functools import cached_property, lru_cache
+from functools import cached_property, lru_cache, partial
 from typing import Any
 
 from django.db.models import F, Model, Q, QuerySet
@@ -16,8 +17,10 @@ from association.finance.models import Invoice, Payment
 from association.finance.outcomes import KeepCredit, KeepOwed, ReaddressInvoice, WriteOffInvoice
 from association.finance.querysets import IS_OWED_BACK, WHOLE_LEDGER_PERMISSION, build_credit, build_is_unpaid
 from association.finance.resending import ResendInvoice
-from association.finance.rules import Source
+from association.finance.rules import InvoiceState, Source
+from association.involvements.asking import Asking, Link, Period
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
+from association.involvements.qualifiers import Case, Cases, Choices, NumberRange
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.resending import on_new_address
 from association.involvements.sentences import offer_transitions
@@ -65,6 +68,36 @@ def _get_balances(day: date) -> QuerySet[Invoice]:
     return Invoice.objects.with_balance().annotate(successor_name=F("transferred_to__customer_name"))
 
 
+@dataclass(frozen=True)
+class Outstanding(NumberRange):
+    """What is left to pay on an invoice or a due, on the day of the question."""
+
+    def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
+        balances = super().filter(rows.model.objects.with_balance(asking.on), values, asking)
+        return rows.filter(pk__in=balances.values("pk"))
+
+
+def build_state_filter(state: InvoiceState, asking: Asking) -> Q:
+    return Q(pk__in=Invoice.objects.with_balance(asking.on).filter(state=state).values("pk"))
+
+
+INVOICE_STATES = {
+    "unpaid": Case("Impayée", lambda asking: Q(pk__in=Invoice.objects.unpaid(asking.on).values("pk"))),
+    "late": Case("En retard", lambda asking: Q(pk__in=Invoice.objects.late(asking.on).values("pk"))),
+    **{
+        state.value: Case(state.label, partial(build_state_filter, state))
+        for state in (InvoiceState.PARTLY, InvoiceState.PAID, InvoiceState.CREDITED, InvoiceState.WRITTEN_OFF)
+    },
+    "credit_note": Case("Avoir", Q(corrected_invoice__isnull=False)),
+}
+PAYMENT_STATES = {
+    "received": Case("Encaissé", Q(refunded_payment=None, cancelled_on=None)),
+    "credit": Case("Trop-perçu", lambda _: Q(GreaterThan(build_credit(Payment), 0))),
+    "refund": Case("Remboursement", Q(refunded_payment__isnull=False, cancelled_on=None)),
+    "cancelled": Case("Annulé", Q(cancelled_on__isnull=False)),
+}
+
+
 class LedgerInvolvement[Row: Model](Involvement[Row]):
     """Rows of the account of a customer. A site has its own."""
 
@@ -83,6 +116,10 @@ class LedgerInvolvement[Row: Model](Involvement[Row]):
         rows = super().filter_by_record(rows, reading)
         return rows.filter(organisation=None) if reading.is_person else rows
 
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        (link,) = super().get_links(asking, period)
+        return [replace(link, rows=link.rows.filter(organisation=None)) if asking.is_person else link]
+
 
 @register
 class Invoices(LedgerInvolvement[Invoice]):
@@ -90,6 +127,13 @@ class Invoices(LedgerInvolvement[Invoice]):
 
     code = "invoice"
     label = "Factures"
+    noun = "une facture"
+    qualifiers = (
+        Cases("state", "Statut", INVOICE_STATES),
+        Choices("source", "Nature", "source", Source.choices, permission=WHOLE_LEDGER_PERMISSION),
+        NumberRange("total", "Montant, en euros", "total"),
+        Outstanding("outstanding", "Reste dû, en euros", "outstanding_sum"),
+    )
     model = Invoice
     permissions = (VIEW_PERMISSION,)
     start = "issued_on"
@@ -106,6 +150,11 @@ class Invoices(LedgerInvolvement[Invoice]):
 
     def get_current_filter(self) -> Q:
         return self.is_unpaid
+
+    def filter_current(self, rows: QuerySet[Invoice], asking: Asking) -> QuerySet[Invoice]:
+        if asking.is_today:
+            return rows.filter(self.is_unpaid)
+        return rows.filter(INVOICE_STATES["unpaid"].build_filter(asking))
 
     def get_held_filter(self, change: Change) -> Q:
         """Leave the calls for dues to association.membership, which settles them when a member leaves."""
@@ -157,6 +206,7 @@ class InvoiceAddresses(BorneAddresses[Invoice]):
 
     code = "invoice_address"
     label = "Factures envoyées à son adresse"
+    asked_as = "invoice"
     model = Invoice
     permissions = (VIEW_PERMISSION,)
     topic = Topic.INVOICES
@@ -180,6 +230,13 @@ class Payments(LedgerInvolvement[Payment]):
 
     code = "payment"
     label = "Paiements"
+    noun = "un paiement"
+    can_be_current = False  # The state « Trop-perçu » says it better.
+    qualifiers = (
+        Cases("state", "Statut", PAYMENT_STATES),
+        Choices("means", "Moyen de paiement", "means", Payment.Means.choices),
+        NumberRange("amount", "Montant, en euros", "amount"),
+    )
     model = Payment
     permissions = (VIEW_PERMISSION, "finance.view_payment")
     start = "received_on"

@@ -48,6 +48,11 @@ class Asking:
     def is_today(self) -> bool:
         return self.day == today()
 
+    @property
+    def on(self) -> date | None:
+        """The day, for the querysets to which None means today."""
+        return None if self.is_today else self.day
+
 
 @dataclass(frozen=True)
 class Period:

@@ -2,6 +2,7 @@
 
 from collections.abc import Set
 from datetime import timedelta
+from functools import partial
 from typing import Any
 
 from django.db.models import Case, DateField, F, OuterRef, Q, QuerySet, Subquery, When
@@ -11,21 +12,26 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from association.involvements import events
+from association.involvements.asking import EVER, Asking, Link, Period
 from association.involvements.outcomes import Follow
+from association.involvements.qualifiers import Case as QualifierCase
+from association.involvements.qualifiers import Cases, Choices, DateRange
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import describe_period, offer_transitions, tag_if_upcoming
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
 from association.membership.backoffice.requirements import (
     annotate_missing_signatures,
+    build_lacks_filter,
     get_missing_requirements,
 )
 from association.membership.leaving.models import Resignation
 from association.membership.models import CollegePeriod, Membership, MembershipEvent
 from association.membership.outcomes import ENDINGS, DropCollegeChange
+from association.membership.rules.founding_texts import TextKind
 from association.membership.rules.lifecycle import DEPARTURE_EVENTS, EventKind, Status
 from cms.backoffice.display import link_to_record, status_tag, tone_by
-from cms.core.dated import today
+from cms.core.dated import ends_after_q, today
 from cms.core.french import format_list, french_date
 
 VIEW_PERMISSION = "membership.view_membership"
@@ -38,6 +44,23 @@ CONFIDENTIAL_REASON_KINDS = (EventKind.SUSPENSION, EventKind.EXCLUSION, EventKin
 def offer_event(label: str, membership: Membership, kind: events.EventKind) -> Action:
     url = reverse("life_event_organisation", args=[membership.organisation_id], query={"evenement": kind})
     return Action(label, url)
+
+
+def build_day_before(path: str) -> Cast:
+    return Cast(F(path) - timedelta(days=1), DateField())
+
+
+def build_unsigned_filter(kind: str, asking: Asking) -> Q:
+    return Q(status_on__in=[Status.CANDIDATE, Status.ADMITTED]) & build_lacks_filter(kind, asking.on)
+
+
+MISSING_REQUIREMENTS = {
+    "decision": QualifierCase("Décision d’admission", Q(status_on=Status.CANDIDATE)),
+    **{
+        kind.value: QualifierCase(f"Signature : {kind.label.lower()}", partial(build_unsigned_filter, kind))
+        for kind in TextKind
+    },
+}
 
 
 class MembershipInvolvement[Row: Any](Involvement[Row]):
@@ -53,10 +76,21 @@ class MembershipInvolvement[Row: Any](Involvement[Row]):
 
 @register
 class Memberships(MembershipInvolvement[Membership]):
-    """The membership that has not ended. The thread tells its events instead of its dates."""
+    """The membership that has not ended. The thread tells its events instead of its dates.
+
+    A condition reads the status of its own day. Between two dates, it finds who was a member in between.
+    """
 
     code = "membership"
     label = "Adhésion"
+    noun = "une adhésion"
+    is_dated = True
+    qualifiers = (
+        Choices("status", "Statut", "status_on", Status.choices),
+        DateRange("joined", "Premier jour d’adhésion", "active_from"),
+        DateRange("left", "Dernier jour d’adhésion", "last_day_on"),
+        Cases("missing", "Élément manquant", MISSING_REQUIREMENTS, permission=VIEW_PERMISSION),
+    )
     model = Membership
     organisation = ("organisation",)
     end = "ended_on"
@@ -66,6 +100,21 @@ class Memberships(MembershipInvolvement[Membership]):
         events.EventKind.COLLEGE: (Follow("Continue, dans le nouveau collège"),),
     }
     unaffected_by = events.ORGANISATION_EVENTS - outcomes.keys()
+
+    def is_askable(self, asking: Asking) -> bool:
+        """Every record of an organisation shows the status and the dates of its membership."""
+        return super().is_askable(asking) or asking.user.has_perm("organisations.view_organisation")
+
+    def filter_by_period(self, rows: QuerySet[Membership], period: Period, asking: Asking) -> QuerySet[Any]:
+        memberships = rows.with_status(asking.on)  # type: ignore[attr-defined]
+        memberships = memberships.annotate(last_day_on=build_day_before("ended_on"))
+        if period.is_now:
+            return memberships.filter(status_on__in=sorted(Status.open()))
+        if period == EVER:
+            return memberships.filter(status_on__isnull=False)
+        first_day, last_day = period.get_bounds(asking.day)
+        has_not_ended = ends_after_q(first_day, "ended_on") if first_day else Q()
+        return memberships.filter(has_not_ended, active_from__lte=last_day)
 
     def prepare(self, rows: QuerySet[Membership], reading: Reading) -> QuerySet[Membership]:
         return annotate_missing_signatures(rows.with_college())  # type: ignore[attr-defined]
@@ -106,6 +155,9 @@ class MembershipEvents(MembershipInvolvement[MembershipEvent]):
     code = "membership_event"
     logged_as = tuple(f"membership.{kind}" for kind in EventKind.values)
     label = "Événements d’adhésion"
+    noun = "un événement d’adhésion"
+    can_be_current = False
+    qualifiers = (Choices("kind", "Événement", "kind", EventKind.choices),)
     model = MembershipEvent
     start = "displayed_on"
     recorded_at = "recorded_at"
@@ -120,7 +172,7 @@ class MembershipEvents(MembershipInvolvement[MembershipEvent]):
 
     def get_rows(self) -> QuerySet[MembershipEvent]:
         """Annotate `displayed_on`, which is the SQL equivalent of `get_displayed_date()`."""
-        day_before = Cast(F("on") - timedelta(days=1), DateField())
+        day_before = build_day_before("on")
         displayed_on = Case(When(kind__in=sorted(DEPARTURE_EVENTS), then=day_before), default=F("on"))
         return MembershipEvent.objects.annotate(displayed_on=displayed_on)
 
@@ -130,6 +182,10 @@ class MembershipEvents(MembershipInvolvement[MembershipEvent]):
         """Add the mergers by which the organisation absorbed other members."""
         is_own = Q(membership__organisation=reading.record)
         return rows.filter(is_own | Q(membership__merged_into=reading.record, kind=EventKind.MERGER))
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        (own,) = super().get_links(asking, period)
+        return [own, Link(own.rows.filter(kind=EventKind.MERGER), "membership__merged_into")]
 
     def get_current_filter(self) -> Q:
         return Q(on__gt=today())
@@ -179,6 +235,7 @@ class Colleges(MembershipInvolvement[CollegePeriod]):
     code = "college"
     logged_as = ("membership.change_college",)
     label = "Changements de collège"
+    asked_as = "college"  # This is the field of criteria.py.
     model = CollegePeriod
     start = "start_on"
     position = 30

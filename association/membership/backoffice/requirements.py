@@ -4,10 +4,22 @@ from __future__ import annotations
 
 from datetime import date
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from association.membership.models import FoundingText, Membership, MembershipRules, Signature
 from association.membership.rules import founding_texts
+
+
+def _build_is_signed(kind: str, on: date | None) -> Exists:
+    signatures = Signature.objects.filter(membership=OuterRef("pk"), text__kind=kind)
+    return Exists(signatures.filter(signed_on__lte=on) if on else signatures)
+
+
+def build_lacks_filter(kind: str, on: date | None = None) -> Q:
+    """Return the filter for the memberships that have not signed a kind of text, if the rules require it."""
+    if kind not in MembershipRules.current().required_texts:
+        return Q(pk=None)
+    return Q(~_build_is_signed(kind, on))
 
 
 def annotate_missing_signatures(
@@ -17,13 +29,10 @@ def annotate_missing_signatures(
 
     `has_texts` says whether the network has any text to sign.
     """
-    signatures = Signature.objects.filter(membership=OuterRef("pk"))
-    if on:
-        signatures = signatures.filter(signed_on__lte=on)
     required = MembershipRules.current().required_texts
     return memberships.annotate(
         has_texts=Exists(FoundingText.objects.all()),
-        **{f"lacks_{kind}": ~Exists(signatures.filter(text__kind=kind)) for kind in required},
+        **{f"lacks_{kind}": ~_build_is_signed(kind, on) for kind in required},
     )
 
 

@@ -10,25 +10,38 @@ from django.utils.text import capfirst
 
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, ORGANISATION_EVENTS, EventKind
 from association.involvements.outcomes import Follow
+from association.involvements.qualifiers import Case, Cases, Choices, Records
 from association.involvements.registry import Line, Reading, Sentence, register
 from association.involvements.resending import on_new_address
 from association.involvements.sentences import offer_transitions
 from association.involvements.year import Year, YearFacts
 from association.membership import year_facts
 from association.membership.confirmations.outcomes import AskSuccessor, StopAsking
+from association.membership.confirmations.querysets import NEEDS_REVIEW
 from association.membership.confirmations.resending import ResendConfirmationRequest
+from association.membership.confirmations.rules import ConfirmationProgress
 from association.membership.involvements import MembershipInvolvement
-from association.membership.models import ChangeProposal, Confirmation, Membership
+from association.membership.models import ChangeProposal, Confirmation, ConfirmationCampaign, Membership
 from association.membership.outcomes import ENDINGS
 from cms.backoffice.display import link_to_record, status_tag
 from cms.core.dated import today
 from cms.core.french import french_date
+
+IS_ANSWERED = Q(answered_at__isnull=False)
+ANSWERS = {
+    "answered": Case("Reçue", IS_ANSWERED),
+    "silent": Case(ConfirmationProgress.SILENT.label, ~IS_ANSWERED),
+    "exact": Case(ConfirmationProgress.EXACT.label, Q(is_exact=True)),
+    "to_review": Case(ConfirmationProgress.TO_REVIEW.label, IS_ANSWERED & NEEDS_REVIEW),
+}
 
 
 @register
 class ChangeProposals(MembershipInvolvement[ChangeProposal]):
     code = "change_proposal"
     label = "Propositions de modification"
+    noun = "une proposition de modification"
+    qualifiers = (Choices("state", "Statut", "state", ChangeProposal.State.choices),)
     model = ChangeProposal
     permissions = ("membership.view_changeproposal",)
     organisation = ("organisation",)
@@ -62,6 +75,11 @@ class Confirmations(MembershipInvolvement[Confirmation]):
 
     code = "confirmation"
     label = "Confirmations annuelles"
+    noun = "une demande de confirmation annuelle"
+    qualifiers = (
+        Cases("answer", "Réponse", ANSWERS),
+        Records("campaign", "Année", "campaign", lambda _: ConfirmationCampaign.objects.all()),
+    )
     model = Confirmation
     permissions = ("membership.view_confirmation",)
     organisation = ("organisation",)

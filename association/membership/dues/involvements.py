@@ -1,16 +1,19 @@
 """What an organisation's record tells of its dues. None is told beside its call, which is an invoice."""
 
 from collections.abc import Sequence
-from functools import cached_property
+from functools import cached_property, partial
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models.functions import Coalesce, TruncDate
 from django.urls import reverse
 from django.utils.html import format_html
 
 from association.finance.customer_accounts import Account
-from association.finance.involvements import VIEW_PERMISSION, describe_absorbed, describe_owed
+from association.finance.involvements import VIEW_PERMISSION, Outstanding, describe_absorbed, describe_owed
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
+from association.involvements.asking import Asking, Link, Period, build_days_filter
 from association.involvements.events import ORGANISATION_EVENTS, Change
+from association.involvements.qualifiers import Case, Cases, NumberRange
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import offer_transitions
 from association.involvements.year import Year, YearFacts
@@ -21,6 +24,7 @@ from association.membership.dues.outcomes import (
     SettleUnaskedDues,
     get_unasked_dues,
 )
+from association.membership.dues.rules import DueState
 from association.membership.dues.services.leaving import UnpaidDuesOutcome, get_unpaid_dues
 from association.membership.models import Due, Membership
 from association.membership.outcomes import ENDINGS
@@ -28,6 +32,16 @@ from cms.backoffice.display import link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.dated import get_last_day
 from cms.core.french import euros
+
+
+def build_state_filter(state: DueState, asking: Asking) -> Q:
+    return Q(pk__in=Due.objects.in_state(state, on=asking.on).values("pk"))
+
+
+STATES = {
+    "unpaid": Case("Impayée", lambda asking: Q(pk__in=Due.objects.owed(asking.on).values("pk"))),
+    **{state.value: Case(state.label, partial(build_state_filter, state)) for state in DueState},
+}
 
 
 class DueInvolvement(Involvement[Due]):
@@ -62,6 +76,7 @@ class UncalledDues(DueInvolvement):
 
     code = "uncalled_due"
     label = "Cotisations à appeler"
+    asked_as = "due"
     organisation = ("membership__organisation",)
     start = "created_at"
     position = 30
@@ -89,10 +104,19 @@ class UncalledDues(DueInvolvement):
 
 @register
 class CalledDues(DueInvolvement):
-    """The dues that were called, for a user who may not read their invoices."""
+    """The dues that were called, for a user who may not read their invoices.
 
-    code = "called_due"
+    Its condition is for whoever reads dues, and finds them all, called or not, under their debtor.
+    """
+
+    code = "due"
     label = "Cotisations"
+    noun = "une cotisation"
+    qualifiers = (
+        Cases("state", "Statut", STATES),
+        NumberRange("year", "Année", "year"),
+        Outstanding("outstanding", "Reste dû, en euros", "outstanding_sum"),
+    )
     organisation = ("membership__organisation", "invoice__organisation")
     start = "invoice__issued_on"
     line = Line.OWED
@@ -104,6 +128,17 @@ class CalledDues(DueInvolvement):
     def is_readable(self, reading: Reading) -> bool:
         reads_calls = reading.user.has_perms([VIEW_PERMISSION, WHOLE_LEDGER_PERMISSION])
         return super().is_readable(reading) and not reads_calls
+
+    def is_askable(self, asking: Asking) -> bool:
+        return asking.user.has_perms(self.permissions)
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        dues = Due.objects.annotate(
+            dated_on=Coalesce("invoice__issued_on", TruncDate("created_at")),
+            debtor_key=Coalesce("invoice__organisation", "membership__organisation"),
+        )
+        is_in_period = build_days_filter(dues, "dated_on", *period.get_bounds(asking.day))
+        return [Link(dues.filter(is_in_period), "debtor_key")]
 
     def prepare(self, rows: QuerySet[Due], reading: Reading) -> QuerySet[Due]:
         dues = rows.with_balance()  # type: ignore[attr-defined]
@@ -133,6 +168,7 @@ class OpenDues(DueInvolvement):
 
     code = "open_due"
     label = "Cotisations à solder"
+    asked_as = "due"
     organisation = ("membership__organisation", "invoice__organisation")
     position = 30
     outcomes = dict.fromkeys(ENDINGS, (CancelLaterDue(), *map(SettleDue, UnpaidDuesOutcome)))
@@ -155,6 +191,7 @@ class UnaskedDues(Involvement[Membership]):
 
     code = "unasked_due"
     label = "Cotisations jamais demandées"
+    asked_as = "due"  # They are the members without a due of some year.
     model = Membership
     permissions = DueInvolvement.permissions
     topic = Topic.INVOICES

@@ -9,6 +9,7 @@ from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, ORGANISATION_EVENTS, EventKind
 from association.involvements.outcomes import Follow
+from association.involvements.qualifiers import Choices, Records
 from association.involvements.registry import Action, Line, Reading, Sentence, register
 from association.involvements.resending import on_new_address
 from association.involvements.year import Year, YearFacts
@@ -17,20 +18,26 @@ from association.membership.involvements import CHANGE_PERMISSION, MembershipInv
 from association.membership.joining.outcomes import RevokeSigningLink
 from association.membership.joining.resending import ResendSigningLink
 from association.membership.joining.rules.campaigns import CampaignState
-from association.membership.models import Application, Signature, SigningLink
+from association.membership.models import Application, FoundingText, Signature, SigningLink
 from association.membership.outcomes import ENDINGS
+from association.membership.rules.founding_texts import TextKind
 from association.membership.rules.lifecycle import Status
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import ends_after_q, today
 from cms.core.french import french_date
 
 SIGN_PERMISSION = "membership.sign_membership"
+CONFIRMED_STATES = [
+    choice for choice in Application.State.choices if choice[0] != Application.State.UNCONFIRMED
+]
 
 
 @register
 class Applications(MembershipInvolvement[Application]):
     code = "application"
     label = "Candidatures en ligne"
+    noun = "une candidature en ligne"
+    qualifiers = (Choices("state", "Statut", "state", CONFIRMED_STATES),)
     model = Application
     permissions = ("membership.view_application",)
     organisation = ("organisation", "membership__organisation")
@@ -64,6 +71,11 @@ class Signatures(MembershipInvolvement[Signature]):
     code = "signature"
     logged_as = ("membership.sign",)
     label = "Signatures"
+    noun = "un texte fondateur signé"
+    qualifiers = (
+        Choices("kind", "Texte", "text__kind", TextKind.choices),
+        Records("text", "Version", "text", lambda _: FoundingText.objects.all()),
+    )
     model = Signature
     start = "signed_on"
     recorded_at = "created_at"
@@ -90,6 +102,8 @@ class SigningLinks(MembershipInvolvement[SigningLink]):
 
     code = "signing_link"
     label = "Liens de signature"
+    noun = "une demande de signature"
+    qualifiers = (Records("text", "Texte à signer", "campaign__text", lambda _: FoundingText.objects.all()),)
     model = SigningLink
     permissions = (SIGN_PERMISSION,)
     person = ("person",)

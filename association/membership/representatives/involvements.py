@@ -1,12 +1,15 @@
 """What a record tells of representatives: whom to call at an organisation, and whom a person represents."""
 
 from collections.abc import Sequence
+from functools import partial
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.involvements.asking import Asking
 from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
+from association.involvements.qualifiers import Case, Cases, Choices
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import describe_period, join_parts, offer_transitions, tag_if_upcoming
 from association.membership.outcomes import ENDINGS
@@ -21,12 +24,30 @@ from association.membership.representatives.querysets import CONTACT_PROBLEMS
 from cms.backoffice.display import Tone, link_to_record, mailto, phone_link, status_tag
 
 
+def build_problem_filter(problem: str, asking: Asking) -> Q:
+    """Return the filter for the terms that have a problem, given as a key of CONTACT_PROBLEMS."""
+    terms = Representative.objects.with_contact(asking.day).filter(Q((problem, False)))
+    return Q(pk__in=terms.values("pk"))
+
+
+PROBLEMS = {
+    "no_email": Case(CONTACT_PROBLEMS["has_email"], partial(build_problem_filter, "has_email")),
+    "no_post": Case(CONTACT_PROBLEMS["is_affiliated"], partial(build_problem_filter, "is_affiliated")),
+}
+
+
 @register
 class Representatives(Involvement[Representative]):
     code = "representative"
     carries_vote = True
     logged_as = ("membership.designate", "membership.end_representative")
     label = "Représentants"
+    noun = "une désignation de représentant"
+    is_link = True
+    qualifiers = (
+        Choices("kind", "Qualité", "kind", Representative.Kind.choices),
+        Cases("problem", "À vérifier", PROBLEMS),
+    )
     model = Representative
     permissions = ("membership.view_representative",)
     topic = Topic.ROLES

@@ -5,14 +5,17 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from django.contrib.contenttypes.models import ContentType
-from django.db.models import OuterRef, Q, QuerySet
+from django.db.models import OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Lower
 from django.utils.html import format_html
 
 from association.correspondence import access
 from association.correspondence.involvements import build_reference
+from association.involvements.asking import Asking, Link, Period
 from association.involvements.events import ALL_EVENTS
 from association.involvements.registry import Involvement, Reading, Sentence, Topic, register
-from association.membership.services.messages import get_sent_messages
+from association.membership.services.messages import get_sent_messages, select_terms_with_message
+from association.people.models import PersonEmail
 from cms.backoffice.display import link_to_record, status_tag
 from cms.backoffice.mail.tones import get_message_tone
 from cms.mail import kinds
@@ -29,6 +32,7 @@ HAS_FAILED = Q(state__in=[State.REJECTED, State.UNCERTAIN, State.CANCELLED]) | H
 class SentEmails(Involvement[Message]):
     code = "email"
     label = "E-mails envoyés"
+    noun = "un e-mail envoyé"
     model = Message
     permissions = access.OPENING_PERMISSIONS
     topic = Topic.EMAILS
@@ -58,6 +62,21 @@ class SentEmails(Involvement[Message]):
         shown = record.correspondence.all().sent().visible_to(reading.user)
         references = shown.order_by().values_list(build_reference("pk"))
         return rows.filter(~Q(related_record__in=references) | HAS_FAILED)
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        """One e-mail may concern several records. Terms and addresses then stand for their last e-mail."""
+        messages = self.filter_by_period(self.filter_readable(self.get_rows(), asking.user), period, asking)
+        if not asking.is_person:
+            messages = messages.exclude(kind__in=kinds.get_short_lived_codes())
+        to_records = messages.filter(recipient_type=ContentType.objects.get_for_model(asking.model))
+        links = [Link(to_records, "recipient_id")]
+        if not asking.is_person:
+            links.append(Link(select_terms_with_message(messages), "organisation"))
+        elif asking.user.has_perm(OUTBOX_PERMISSION):
+            latest = messages.filter(address=Lower(OuterRef("address"))).order_by("-created_at")
+            addresses = PersonEmail.objects.annotate(created_at=Subquery(latest.values("created_at")[:1]))
+            links.append(Link(addresses.filter(created_at__isnull=False), "person"))
+        return links
 
     def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[Message]:
         """Count the e-mails of every kind, since the list shows only a date."""

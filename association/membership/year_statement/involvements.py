@@ -16,6 +16,7 @@ from cms.documents.models import IssuedDocument
 class IssuedStatements(Involvement[IssuedDocument]):
     code = "year_statement"
     label = "Relevés annuels et attestations"
+    noun = "un relevé annuel ou une attestation"
     model = IssuedDocument
     permissions = (ISSUE_PERMISSION,)
     topic = Topic.MEMBERSHIP

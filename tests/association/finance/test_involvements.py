@@ -18,7 +18,7 @@ from tests.association.membership.stories import read_held, read_line, read_thre
 
 pytestmark = pytest.mark.django_db
 
-MONEY = ("invoice", "payment", "called_due", "uncalled_due")
+MONEY = ("invoice", "payment", "due", "uncalled_due")
 
 
 def test_each_role_reads_what_is_owed_in_its_own_part_of_the_ledger(create_staff_user):
