@@ -12,7 +12,6 @@ from cms.core.french import format_count
 class ListWriteView(WriteView, ListActionView):
     """« Écrire », for the rows of a list: its selection, or else all its pages."""
 
-    label = "Écrire à cette liste"
     #: The field of a row that holds the key which the audience expects.
     key_field = "pk"
 

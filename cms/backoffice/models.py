@@ -1,4 +1,4 @@
-"""Models of the back office: the trash, with everything needed to restore a record, and saved lists."""
+"""Models of the back office: the trash, saved lists, and the runs of actions on a list."""
 
 from datetime import datetime
 from typing import TYPE_CHECKING, Self
@@ -120,3 +120,90 @@ class SavedList(models.Model):
 
     def get_backoffice_url(self) -> str:
         return reverse(f"{self.list_name}:index", query=self.parameters)
+
+
+class ListActionRun(models.Model):
+    """One confirmed action on the rows of a list. Only its author reads it, and it is kept for a few days."""
+
+    user = models.ForeignKey(
+        settings.AUTH_USER_MODEL, models.CASCADE, related_name="+", verbose_name="compte"
+    )
+    #: The hash of the confirmation, so that a second click starts nothing.
+    token = models.CharField("jeton", max_length=64, unique=True)
+    #: The URL namespace of the list's viewset.
+    list_name = models.CharField("liste", max_length=100)
+    #: The list's query string and the posted form, each as {name: [values]}.
+    parameters = models.JSONField("critères")
+    form_data = models.JSONField("formulaire", default=dict)
+    #: The slug of the registered action. A transition has none, because only its request can do it.
+    slug = models.CharField("code", max_length=100, blank=True)
+    label = models.CharField("action", max_length=200)
+    created_at = models.DateTimeField("lancée le", auto_now_add=True)
+    finished_at = models.DateTimeField("terminée le", null=True)
+    #: Why it ended before its last line.
+    error = models.TextField("erreur", blank=True)
+    file = models.FileField("fichier", upload_to="list-actions/", storage=private_storage, blank=True)
+    file_name = models.CharField("nom du fichier", max_length=255, blank=True)
+
+    wagtail_reference_index_ignore = True
+
+    class Meta:
+        verbose_name = "action sur une liste"
+        verbose_name_plural = "actions sur une liste"
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return self.label
+
+    @property
+    def status_label(self) -> str:
+        if self.finished_at is None:
+            return "En cours"
+        return "Interrompue" if self.error else "Terminée"
+
+    def get_backoffice_url(self) -> str:
+        return reverse("list_action_run", args=[self.pk])
+
+    def get_list_url(self) -> str:
+        return reverse(f"{self.list_name}:index", query=self.parameters)
+
+
+class ListActionLineQuerySet(models.QuerySet["ListActionLine"]):
+    def done_for(self, model: type[models.Model]) -> Self:
+        """Filter to the lines that were acted on, and that name a record of this model."""
+        content_type = ContentType.objects.get_for_model(model)
+        return self.filter(state=ListActionLine.State.DONE, content_type=content_type)
+
+
+class ListActionLine(models.Model):
+    """What a run does, or did, to one record. The lines are in the order of the list."""
+
+    class State(models.IntegerChoices):
+        """The states, in the order of a report."""
+
+        LEFT_OUT = 1, "Écartée"
+        PENDING = 2, "À faire"
+        DONE = 3, "Faite"
+
+    run = models.ForeignKey(ListActionRun, models.CASCADE, related_name="lines", verbose_name="action")
+    #: The record that the line names. It may have been deleted since, even by the action.
+    content_type = models.ForeignKey(ContentType, models.CASCADE, related_name="+", verbose_name="nature")
+    object_id = models.CharField("identifiant", max_length=40)
+    name = models.TextField("nom")
+    #: What a registered action receives.
+    key = models.BigIntegerField("clé", null=True)
+    state = models.PositiveSmallIntegerField("statut", choices=State, default=State.PENDING)
+    message = models.TextField("remarque", blank=True)
+
+    objects = ListActionLineQuerySet.as_manager()
+
+    wagtail_reference_index_ignore = True
+
+    class Meta:
+        verbose_name = "ligne d’une action"
+        verbose_name_plural = "lignes d’une action"
+        ordering = ["id"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return self.name

@@ -15,10 +15,11 @@ from wagtail.admin.viewsets.base import ViewSet
 from wagtail.admin.viewsets.model import ModelViewSet
 
 from cms.backoffice.display import detail_url_names
+from cms.backoffice.list_actions.registry import get_list_actions
 from cms.backoffice.search import Number, search_numbers, search_words
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.trash.deletions import enable_trash
-from cms.backoffice.views.bulk import BulkTransitionView, ListActionView
+from cms.backoffice.views.bulk import BulkTransitionView, ListActionView, PreviewedActionView
 from cms.backoffice.views.editing import RecordCreateView, RecordDeleteView, RecordEditView
 from cms.backoffice.views.history import RecordHistoryView
 from cms.backoffice.views.inspection import RecordInspectView
@@ -193,6 +194,9 @@ class RecordViewSet(ModelViewSet):
                     permission_required=transition.permission_required,
                 )
                 urlpatterns.append(path(f"{transition.slug}/", bulk_view, name=f"{transition.slug}_bulk"))
+        for action in get_list_actions(self.url_namespace):
+            action_view = self.construct_view(PreviewedActionView, action_class=action)
+            urlpatterns.append(path(f"{action.slug}/", action_view, name=f"{action.slug}_bulk"))
         if self.write_view_class:
             urlpatterns.append(path("ecrire/", self.construct_view(self.write_view_class), name="write"))
         if self.record_write_view_class:

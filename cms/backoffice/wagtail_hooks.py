@@ -100,6 +100,11 @@ def register_saved_lists():
     ]
 
 
+@hooks.register("register_admin_urls")
+def register_list_action_runs():
+    return [path("actions/", include("cms.backoffice.list_actions.reports"))]
+
+
 # With `order=-1`, the panels of added apps come afterwards, and are kept.
 @hooks.register("construct_homepage_panels", order=-1)
 def add_dashboard_panels(request, panels):

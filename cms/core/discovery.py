@@ -35,6 +35,7 @@ DISCOVERED_MODULES = {
     "health_checks": "what /health/ looks at (cms.ops.jobs.health)",
     "involvements": "how a person or an organisation takes part (association.involvements)",
     "event_types": "what can happen to a person or an organisation (association.life_events)",
+    "list_actions": "what can be done to the rows of a list (cms.backoffice.list_actions)",
     "mail_audiences": "whom the « Écrire » screen can write to (association.correspondence)",
     "mail_kinds": "kinds of messages (cms.mail.kinds)",
     "espace_menu": "the menu and the cards of Mon espace (association.people.espace)",

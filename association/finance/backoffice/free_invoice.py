@@ -28,7 +28,6 @@ from association.organisations.models import Organisation
 from association.organisations.rules.sectors import PUBLIC_SIREN_PREFIXES
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView
-from cms.backoffice.views.bulk import SUBMISSION_SECONDS
 from cms.core.dated import today
 from cms.core.french import ONE_CENT
 
@@ -36,6 +35,9 @@ LINE_COUNT = 4
 PUBLIC_NOTICE = "Ce SIRET est celui d’un organisme public : la facture sera à déposer sur Chorus Pro."
 #: The fields that describe a customer who has no record.
 PLAIN_CUSTOMER_FIELDS = ("customer_name", "customer_address", "siret", "email")
+
+#: How long a submission is remembered, so that it is not applied again.
+SUBMISSION_SECONDS = 24 * 3600
 
 
 class CustomerChooserViewSet(OrganisationChooserViewSet):

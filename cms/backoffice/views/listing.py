@@ -4,7 +4,7 @@ The state of a list is in its URL: `q`, the filters, `ordering` and `columns`. A
 these parameters.
 
 - A column's cell template is not used. For special content, return `format_html()` from its accessor.
-- An export has all the columns of `export` or, with `shown=1` or a selection, those of the screen. Use
+- An export has all the columns of `export` or, with `shown=1`, those of the screen. Use
   `AbsoluteDateColumn`, `EuroColumn` or `FormattedColumn`, so that dates and amounts are not exported as text.
 - A status is a `StatusColumn`, whose `Tone` gives its colour.
 - `get_summary_bar()` puts a bar above the rows, and each `BarPart` links to the list filtered on that part.
@@ -42,9 +42,10 @@ from cms.backoffice.filters import (
     get_unknown_filter_errors,
     redirect_to_list,
 )
+from cms.backoffice.list_actions.registry import get_list_actions
 from cms.backoffice.models import SavedList
 from cms.backoffice.views.base import ViewSetMixin
-from cms.backoffice.views.bulk import SELECTION_PARAM, filter_selected
+from cms.backoffice.views.bulk import SELECTION_PARAM, SHOWN_PARAM, filter_selected
 from cms.backoffice.views.tables import ExportColumn, RecordTable
 from cms.documents import exports
 from cms.imports.formats import get_allowed_formats
@@ -54,7 +55,7 @@ from cms.security.export_counts import count_people_in_source
 MAX_FILTER_BUTTONS = 6
 PK_PLACEHOLDER = "999999999"
 #: The parameters of a list that are not filters, besides the page number.
-DISPLAY_PARAMS = ("ordering", "columns", "export", "shown", SELECTION_PARAM, "_w_filter_fragment")
+DISPLAY_PARAMS = ("ordering", "columns", "export", SHOWN_PARAM, SELECTION_PARAM, "_w_filter_fragment")
 
 
 class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
@@ -99,7 +100,7 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         """The search, filters, order and columns that the URL asks for, without the page number."""
         parameters = QueryDict(mutable=True)
         for name, values in self.request.GET.lists():
-            if name not in (self.page_kwarg, SELECTION_PARAM) and any(values):
+            if name not in (self.page_kwarg, SELECTION_PARAM, SHOWN_PARAM) and any(values):
                 parameters.setlist(name, values)
         return parameters
 
@@ -176,21 +177,31 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         return [first, *(column for column in others if column.name in names)]
 
     @cached_property
-    def list_buttons(self) -> list[Button]:
-        """The links that act on all the listed records. They receive the list's query string."""
-        view = self.viewset.write_view_class
-        if view is None or not self.user_has_permission(view.permission_required):
-            return []
-        return [Button(view.label, url=reverse(self.viewset.get_url_name("write")))]
+    def action_buttons(self) -> list[Button]:
+        """The actions on the ticked rows, or else on all of them. They receive the list's query string."""
+        get_url_name = self.viewset.get_url_name
+        buttons = []
+        write_view = self.viewset.write_view_class
+        if write_view and self.user_has_permission(write_view.permission_required):
+            buttons.append(Button("Écrire", url=reverse(get_url_name("write"))))
+        return buttons + [
+            Button(action.label, url=reverse(get_url_name(f"{action.slug}_bulk")))
+            for action in get_list_actions(self.viewset.url_namespace)
+            if action.is_allowed(self.request.user, self.model)
+        ]
 
     @cached_property
-    def bulk_buttons(self) -> list[Button]:
-        """The buttons that act on a selection: those of the whole list, then the allowed transitions."""
-        return [Button("Écrire", url=button.url) for button in self.list_buttons] + [
+    def selection_buttons(self) -> list[Button]:
+        """The allowed transitions, which act only on ticked rows."""
+        return [
             Button(transition.label, url=reverse(self.viewset.get_url_name(f"{transition.slug}_bulk")))
             for transition in self.viewset.transitions
             if transition.allows_bulk and self.user_has_permission(transition.permission_required)
         ]
+
+    @property
+    def has_actions(self) -> bool:
+        return bool(self.action_buttons or self.selection_buttons or self.viewset.export)
 
     def get_table(self, object_list: Iterable[Model]) -> RecordTable:
         return RecordTable(
@@ -242,17 +253,16 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         ]
 
     def as_spreadsheet(self, queryset: QuerySet, spreadsheet_format: str) -> HttpResponseBase:
-        """Export every column, or those of the screen if the URL has `shown` or a selection."""
+        """Export every column, or those of the screen if the URL has `shown`."""
         if not self.viewset.export:
             raise Http404
         if self.filter_errors:
             return redirect_to_list(self.request)
-        is_selection = SELECTION_PARAM in self.request.GET
-        if is_selection:
+        if SELECTION_PARAM in self.request.GET:
             queryset = filter_selected(queryset, self.request.GET)
         headings = [heading for heading, _ in self.export_columns]
         rows = self.export_rows(queryset)
-        if is_selection or "shown" in self.request.GET:
+        if SHOWN_PARAM in self.request.GET:
             count_people_in_source(headings, rows)
             table = self.get_table(queryset)
             headings = [str(column.label) for column in table.columns.values()]

@@ -8,8 +8,8 @@ document.addEventListener("change", ({ target }) => {
   const count = boxes.filter((box) => box.checked).length;
   selectAll.checked = count === boxes.length;
   selectAll.indeterminate = count > 0 && count < boxes.length;
-  document.querySelector("[data-selection-count]").textContent =
-    count > 1 ? `${count} lignes sélectionnées` : `${count} ligne sélectionnée`;
+  const label = document.querySelector("[data-selection-count]");
+  if (label) label.textContent = count > 1 ? `${count} lignes cochées` : `${count} ligne cochée`;
 });
 
 document.addEventListener("click", ({ target }) => {

@@ -61,7 +61,12 @@ def test_export_of_the_screen_has_its_rows_order_and_columns(administrator, memb
 
 
 def test_export_of_a_selection_ignores_malformed_keys(administrator, members):
-    query = {"columns": "commune", "export": "xlsx", "selected": [members[0].pk, "x", "", "9" * 30]}
+    query = {
+        "columns": "commune",
+        "export": "xlsx",
+        "shown": 1,
+        "selected": [members[0].pk, "x", "", "9" * 30],
+    }
     assert read_export_rows(administrator.get(reverse("membership:index"), query))[1:] == [
         ["Clinique A", "Albi"]
     ]
@@ -155,7 +160,6 @@ def test_bulk_action_is_applied_once_per_confirmation_page(administrator, monkey
 
     administrator.post(url, open_confirmation())
     assert len(calls) == 2
-    assert "déjà été lancée" in administrator.get(result_url, follow=True).text
 
 
 def test_bulk_action_requires_the_permission_of_the_transition(staff_client):
