@@ -38,11 +38,11 @@ from association.groups.outcomes import (
     WithdrawInvitation,
 )
 from association.groups.permissions import MEETING_DETAILS_PERMISSIONS
-from association.groups.qualifiers import build_group_qualifier
+from association.groups.qualifiers import ANSWER, build_group_qualifier, build_meeting_qualifier
 from association.groups.represented import join_main_posts
 from association.involvements.asking import Asking, Link, Period
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind
-from association.involvements.qualifiers import Choices
+from association.involvements.qualifiers import Choices, DateRange
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import (
     add_parties,
@@ -62,6 +62,7 @@ Role = GroupRole.Role
 CHANGE_MEETING = "groups.change_groupmeeting"
 END_ROLE = EndRole("groups.change_grouprole")
 PASS_ROLE = PassRole("groups.add_grouprole")
+COMING_STATES = (GroupMeeting.State.DRAFT, GroupMeeting.State.CONVENED)
 PASS_ACTION = PassAction("owner", permission=CHANGE_MEETING)
 
 
@@ -236,6 +237,8 @@ class GroupMeetingsAttended(Involvement[Invitee]):
 
     code = "group_meeting"
     label = "Réunions de groupes"
+    noun = "une présence à une réunion de groupe"
+    qualifiers = (build_group_qualifier("meeting__group"), build_meeting_qualifier(GroupMeeting.State.HELD))
     model = Invitee
     permissions = MEETING_DETAILS_PERMISSIONS
     topic = Topic.MEETINGS
@@ -290,11 +293,17 @@ def _name_attendee(row: Invitee, reading: Reading) -> str:
 class GroupInvitations(Involvement[Invitee]):
     """The invitations that no role takes care of: those of guests, and those whose meeting has begun.
 
-    Only an event of life lists them.
+    Only an event of life lists them. As a condition, they are all the invitations.
     """
 
     code = "group_invitation"
     label = "Invitations aux réunions de groupes"
+    noun = "une invitation à une prochaine réunion de groupe"
+    qualifiers = (
+        build_group_qualifier("meeting__group"),
+        build_meeting_qualifier(*COMING_STATES),
+        ANSWER,
+    )
     model = Invitee
     permissions = MEETING_DETAILS_PERMISSIONS
     topic = Topic.MEETINGS
@@ -310,9 +319,7 @@ class GroupInvitations(Involvement[Invitee]):
     unaffected_by = ALL_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[Invitee]:
-        return Invitee.objects.filter(
-            meeting__state__in=(GroupMeeting.State.DRAFT, GroupMeeting.State.CONVENED)
-        )
+        return Invitee.objects.filter(meeting__state__in=COMING_STATES)
 
     def get_held_filter(self, change: Change) -> Q:
         follows_no_role = Q(role=Role.GUEST) | Q(meeting__starts_at__lte=timezone.now())
@@ -328,6 +335,9 @@ class GroupInvitations(Involvement[Invitee]):
 class ActionsOwed(Involvement[ActionItem]):
     code = "group_action"
     label = "Actions dans les groupes"
+    noun = "une action de groupe"
+    current_words = "encore à faire"
+    qualifiers = (build_group_qualifier("group"), DateRange("due", "Échéance", "due_on"))
     model = ActionItem
     permissions = MEETING_DETAILS_PERMISSIONS
     person = ("owner",)

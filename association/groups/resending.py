@@ -34,6 +34,7 @@ class SentInvitations(Involvement[Invitee]):
 
     code = "sent_group_invitation"
     label = "Prochaines réunions de groupes"
+    asked_as = "group_invitation"
     model = Invitee
     permissions = ("groups.report_workinggroup", "groups.change_groupmeeting")
     topic = Topic.MEETINGS

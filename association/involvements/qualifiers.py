@@ -97,20 +97,23 @@ class Records(Selection):
     Attributes:
         get_records: Returns every record that the user may name, including those that are closed.
         offered: The filter for those that are offered for a new condition.
+        get_label: Names a record.
     """
 
     path: str
     get_records: Callable[[Asking], QuerySet[Any]]
     offered: Q = Q()
+    get_label: Callable[[Any], str] = str
 
     def get_choices(self, asking: Asking) -> list[tuple[str, str]]:
-        return [(str(record.pk), str(record)) for record in self.get_records(asking).filter(self.offered)]
+        records = self.get_records(asking).filter(self.offered)
+        return [(str(record.pk), self.get_label(record)) for record in records]
 
     def get_labels(self, values: Sequence[str], asking: Asking) -> dict[str, str]:
         records = self.get_records(asking)
         has_text_key = records.model._meta.pk.get_internal_type() == "CharField"
         keys = [value for value in values if has_text_key or parse_pk(value)]
-        return {str(record.pk): str(record) for record in records.filter(pk__in=keys)}
+        return {str(record.pk): self.get_label(record) for record in records.filter(pk__in=keys)}
 
     def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
         return rows.filter(Q((f"{self.path}__in", values)))
@@ -138,6 +141,11 @@ class Cases(Selection):
 
     def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
         return rows.filter(Q(*(self.cases[value].build_filter(asking) for value in values), _connector=Q.OR))
+
+
+def build_yes_no(code: str, label: str, condition: Q, yes: str, no: str) -> Cases:
+    """Return the qualifier of a fact that holds or not, given the French words of each answer."""
+    return Cases(code, label, {"yes": Case(yes, condition), "no": Case(no, ~condition)})
 
 
 @dataclass(frozen=True)

@@ -1,11 +1,12 @@
 """The quotes and agreements of a payer, and the way to its proofs of attendance."""
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, EventKind
+from association.involvements.qualifiers import Choices, DateRange, build_yes_no
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from cms.backoffice.display import link_to_record, status_tag
@@ -13,13 +14,23 @@ from cms.core.dated import today
 from cms.core.french import euros, french_date
 from training.billing.models import BillingDocument, InvoicedSeat
 from training.billing.outcomes import KeepOffer
+from training.billing.rules import BillingDocumentKind
 from training.billing.tones import get_status_tone
+from training.catalogue.qualifiers import build_course_qualifier, build_session_qualifier
 
 
 @register
 class QuotesAndAgreements(Involvement[BillingDocument]):
     code = "billing_document"
     label = "Devis et conventions de formation"
+    noun = "un devis ou une convention de formation"
+    current_words = "en attente d’accord"
+    qualifiers = (
+        Choices("kind", "Nature", "kind", BillingDocumentKind.choices[:2]),
+        build_course_qualifier("session__course"),
+        build_session_qualifier("session"),
+        build_yes_no("agreed", "Accord", Q(agreed_on__isnull=False), "Reçu", "Non reçu"),
+    )
     model = BillingDocument
     permissions = ("billing.view_billingdocument",)
     topic = Topic.INVOICES
@@ -51,6 +62,12 @@ class PaidSeats(Involvement[InvoicedSeat]):
 
     code = "paid_seat"
     label = "Places de formation facturées"
+    noun = "une place de formation facturée"
+    qualifiers = (
+        build_course_qualifier("registration__session__course"),
+        build_session_qualifier("registration__session"),
+        DateRange("starts", "Début de la session", "registration__session__starts_at"),
+    )
     model = InvoicedSeat
     permissions = ("billing.manage_billingdocument",)
     topic = Topic.TRAINING
@@ -58,6 +75,9 @@ class PaidSeats(Involvement[InvoicedSeat]):
     position = 55
     related = ("registration__session__course",)
     unaffected_by = ALL_EVENTS
+
+    def get_rows(self) -> QuerySet[InvoicedSeat]:
+        return InvoicedSeat.objects.filter(is_corrected=False)
 
     def describe(self, row: InvoicedSeat, reading: Reading) -> Sentence:
         return Sentence(format_html("Place facturée : {}", link_to_record(row.registration.session)))

@@ -5,17 +5,20 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.text import capfirst
 
+from association.involvements.asking import EVER, Asking, Link, Period
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind
 from association.involvements.outcomes import TransferField
+from association.involvements.qualifiers import Choices, DateRange, Records, Text
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from cms.backoffice.display import link_to_record, status_tag
 from cms.core.french import french_date
+from cms.site.pages.models import Theme
 from training.catalogue.event_access import MANAGE_EVENTS, filter_allowed
 from training.catalogue.models import (
     CourseSession,
@@ -33,6 +36,11 @@ from training.catalogue.outcomes import (
     RetireTrainer,
     WithdrawTalk,
 )
+from training.catalogue.qualifiers import (
+    build_course_qualifier,
+    build_kind_qualifier,
+    build_session_qualifier,
+)
 from training.catalogue.tones import get_need_tone
 
 if TYPE_CHECKING:
@@ -43,6 +51,13 @@ if TYPE_CHECKING:
 class Talks(Involvement[CourseSession]):
     code = "talk"
     label = "Interventions"
+    noun = "une intervention dans une formation ou un événement"
+    current_words = "à venir"
+    qualifiers = (
+        build_course_qualifier("course"),
+        build_session_qualifier("pk"),
+        build_kind_qualifier("course__kind"),
+    )
     model = CourseSession
     permissions = ("catalogue.view_coursesession", MANAGE_EVENTS)
     topic = Topic.TRAINING
@@ -76,6 +91,18 @@ class Talks(Involvement[CourseSession]):
     def get_held_filter(self, change: Change) -> Q:
         return self.get_current_filter() & Q(ends_at__date__gte=change.on)
 
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        rows = self.filter_readable(self.get_rows(), asking.user)
+        if period != EVER or not asking.is_today:
+            rows = self.filter_by_period(rows, period, asking)
+        has_open_slot = Exists(SessionSlot.objects.filter(session=OuterRef("pk"), trainers=None))
+        by_team = rows.filter(has_open_slot).annotate(speaker_id=F("course__team__trainer__person"))
+        by_team = by_team.alias(member_id=F("course__team__pk"))
+        return [
+            Link(rows, "slots__trainers__person"),
+            Link(by_team.filter(member_id__in=CourseTrainer.objects.teaching().values("pk")), "speaker_id"),
+        ]
+
     def describe(self, row: CourseSession, reading: Reading) -> Sentence:
         text = format_html("Intervention dans « {} »", link_to_record(row, str(row.course)))
         return Sentence(text, [] if row.has_ended() else [capfirst(row.when)])
@@ -88,6 +115,9 @@ class Talks(Involvement[CourseSession]):
 class Trainers(Involvement[Trainer]):
     code = "trainer"
     label = "Équipes pédagogiques"
+    noun = "une fiche d’intervenant"
+    current_words = "active"
+    qualifiers = (build_course_qualifier("courses__course"),)
     model = Trainer
     permissions = ("catalogue.view_trainer",)
     topic = Topic.TRAINING
@@ -117,6 +147,9 @@ class Trainers(Involvement[Trainer]):
 class Providers(Involvement[TrainingProvider]):
     code = "training_provider"
     label = "Organismes de formation"
+    noun = "une fiche d’organisme de formation"
+    qualifiers = (DateRange("qualiopi", "Fin de la certification Qualiopi", "qualiopi_until"),)
+    can_be_current = False
     model = TrainingProvider
     permissions = ("catalogue.view_trainingprovider",)
     topic = Topic.TRAINING
@@ -139,6 +172,13 @@ class Providers(Involvement[TrainingProvider]):
 class Needs(Involvement[TrainingNeed]):
     code = "training_need"
     label = "Besoins de formation"
+    noun = "un besoin de formation"
+    current_words = "à traiter"
+    qualifiers = (
+        Choices("state", "Statut", "state", TrainingNeed.State.choices),
+        Records("theme", "Thème", "theme", lambda asking: Theme.objects.all()),
+        Text("subject", "Besoin", "subject"),
+    )
     model = TrainingNeed
     permissions = ("catalogue.view_trainingneed",)
     topic = Topic.TRAINING

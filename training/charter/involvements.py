@@ -1,12 +1,16 @@
 """The funders of courses, and the interests that trainers declare for a programme."""
 
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Left
 from django.utils.html import format_html
 
+from association.involvements.asking import Asking, Link, Period
 from association.involvements.events import ALL_EVENTS, EventKind
+from association.involvements.qualifiers import Choices
 from association.involvements.registry import Involvement, Reading, Sentence, Topic, register
 from association.organisations.models import Organisation
 from cms.backoffice.display import link_to_record
+from training.catalogue.qualifiers import build_course_qualifier
 from training.charter.models import Funder, ProgrammeInterest
 from training.charter.outcomes import KeepFunder
 
@@ -17,6 +21,8 @@ class DeclaredInterests(Involvement[ProgrammeInterest]):
 
     code = "programme_interest"
     label = "Liens d’intérêts déclarés pour une formation"
+    noun = "une déclaration d’intérêts remise pour une formation"
+    qualifiers = (build_course_qualifier("charter__course"),)
     model = ProgrammeInterest
     permissions = ("charter.view_fundingcharter",)
     topic = Topic.TRAINING
@@ -44,6 +50,9 @@ class Funders(Involvement[Funder]):
 
     code = "funder"
     label = "Financement de formations"
+    noun = "une fiche de financeur de formations"
+    qualifiers = (Choices("kind", "Nature", "funder_kind", Funder.Kind.choices),)
+    can_be_current = False
     model = Funder
     permissions = ("charter.view_funder",)
     topic = Topic.TRAINING
@@ -67,6 +76,12 @@ class Funders(Involvement[Funder]):
 
     def get_current_filter(self) -> Q:
         return Q(siren__isnull=False)
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        entities = Organisation.objects.filter(parent=None).alias(funder_siren=Left("siret", 9))
+        kinds = Funder.objects.filter(siren=OuterRef("funder_siren")).values("kind")
+        funders = entities.filter(funder_siren__in=Funder.objects.values("siren"))
+        return [Link(funders.alias(funder_kind=Subquery(kinds)), "pk")]
 
     def describe(self, row: Funder, reading: Reading) -> Sentence:
         return Sentence(link_to_record(row, "Financeur de formations"), [row.get_kind_display()])

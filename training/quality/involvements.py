@@ -7,10 +7,12 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
+from association.involvements.qualifiers import NumberRange
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from cms.backoffice.display import link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
+from training.catalogue.qualifiers import build_course_qualifier, build_session_qualifier
 from training.quality.models import Complaint, PartnerOpinion
 from training.quality.outcomes import KeepComplaint
 from training.quality.tones import get_complaint_tone
@@ -20,6 +22,9 @@ from training.quality.tones import get_complaint_tone
 class Complaints(Involvement[Complaint]):
     code = "complaint"
     label = "Réclamations"
+    noun = "une réclamation"
+    current_words = "à traiter"
+    qualifiers = (build_course_qualifier("session__course"),)
     model = Complaint
     permissions = ("quality.view_complaint",)
     topic = Topic.TRAINING
@@ -54,6 +59,12 @@ class Complaints(Involvement[Complaint]):
 class Opinions(Involvement[PartnerOpinion]):
     code = "partner_opinion"
     label = "Avis sur des formations"
+    noun = "un avis sur une formation"
+    qualifiers = (
+        build_course_qualifier("session__course"),
+        build_session_qualifier("session"),
+        NumberRange("mark", "Note sur 5", "mark"),
+    )
     model = PartnerOpinion
     permissions = ("quality.view_partneropinion",)
     topic = Topic.TRAINING

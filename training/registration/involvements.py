@@ -27,7 +27,11 @@ from cms.core.french import format_count
 from cms.site.pages.audiences import Audience
 from training.catalogue.event_access import MANAGE_EVENTS, filter_allowed
 from training.catalogue.models import Course
-from training.catalogue.qualifiers import build_session_qualifiers
+from training.catalogue.qualifiers import (
+    build_course_qualifier,
+    build_kind_qualifier,
+    build_session_qualifier,
+)
 from training.registration.models import AttendanceMark, Certificate, Registration
 from training.registration.outcomes import (
     CancelSeat,
@@ -96,8 +100,11 @@ class Registrations(BaseRegistrations):
     code = "registration"
     label = "Inscriptions"
     noun = "une inscription"
+    current_words = "à venir"
     qualifiers = (
-        *build_session_qualifiers("session"),
+        build_course_qualifier("session__course"),
+        build_session_qualifier("session"),
+        build_kind_qualifier("session__course__kind"),
         Choices("state", "Statut", "state", State.choices, default=sorted(set(State) - State.withdrawn())),
         DateRange("starts", "Début de la session", "session__starts_at"),
     )
@@ -194,7 +201,9 @@ class SessionsAttended(Involvement[AttendanceMark]):
     label = "Formations et événements suivis"
     noun = "une présence à une formation ou à un événement"
     qualifiers = (
-        *build_session_qualifiers("session", _get_named_courses),
+        build_course_qualifier("session__course", _get_named_courses),
+        build_session_qualifier("session", _get_named_courses),
+        build_kind_qualifier("session__course__kind"),
         Choices(
             "outcome",
             "Émargement",

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from django.db.models import BigIntegerField, Exists, OuterRef, Prefetch, Q, QuerySet, Subquery
+from django.db.models import BigIntegerField, Exists, F, OuterRef, Prefetch, Q, QuerySet, Subquery, Value
 from django.db.models.functions import Coalesce, TruncDate
 from django.urls import reverse
 from django.utils import timezone
@@ -22,8 +22,26 @@ from association.governance.meetings.outcomes import (
     WithdrawRequest,
 )
 from association.governance.meetings.resending import ResendApprovalRequest, ResendDatePoll
-from association.governance.models import Approval, Body, Mandate, Meeting, Participant, Presence, Proxy
+from association.governance.models import (
+    Answer,
+    Approval,
+    Body,
+    Mandate,
+    Meeting,
+    Participant,
+    Presence,
+    Proxy,
+)
+from association.governance.qualifiers import (
+    ANSWER,
+    ATTENDANCE,
+    VIEW_MEETINGS,
+    build_body_qualifier,
+    build_meeting_qualifier,
+)
+from association.involvements.asking import Asking, Link, Period
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
+from association.involvements.qualifiers import Choices, build_yes_no
 from association.involvements.registry import (
     Involvement,
     Line,
@@ -42,7 +60,7 @@ from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import elide, french_date
 
-VIEW_MEETINGS = "governance.view_meeting"
+COMING_STATES = (Meeting.State.DRAFT, Meeting.State.CONVENED)
 
 
 def get_presences() -> QuerySet[Any]:
@@ -68,6 +86,14 @@ class Sittings(Involvement[Participant]):
 
     code = "meeting"
     label = "Séances des instances"
+    noun = "une participation à une séance"
+    qualifiers = (
+        build_body_qualifier("meeting__body"),
+        build_meeting_qualifier(
+            "meeting", Q(state__in=Meeting.State.held(), is_consultation=False, is_recorded_afterwards=False)
+        ),
+        ATTENDANCE,
+    )
     model = Participant
     #: Whoever reads the mandates may know whether a member attended, but not who came for it.
     permissions = (VIEW_MEETINGS, "governance.view_mandate")
@@ -107,6 +133,16 @@ class Sittings(Involvement[Participant]):
         rows = Participant.objects.of_held_meetings().filter(came, organisation=organisation)
         return rows.annotate(day=TruncDate(self.start))
 
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        """Return the entries of those convened, then the same for whoever sat in their place."""
+        entries: Any = self.filter_by_period(self.get_rows(), period, asking)
+        rows = entries.with_attendance()
+        if asking.is_person:
+            return _link_people(rows)
+        if asking.user.has_perm(VIEW_MEETINGS):
+            return _link_organisations(rows)
+        return [Link(rows.alias(has_sat=F("was_present")), "organisation")]
+
     def prepare(self, rows: Any, reading: Reading) -> QuerySet[Participant]:
         presences = Prefetch("presences", get_presences().select_related("person"))
         rows = rows.with_attendance().select_related("meeting__body", "person", "organisation")
@@ -125,6 +161,34 @@ class Sittings(Involvement[Participant]):
 
     def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
         return year_facts.get_sitting_facts(year, self.get_rows(), get_presences())
+
+
+def _link_people(entries: QuerySet[Any]) -> list[Link]:
+    is_holder = Q(person=None) | Q(person=OuterRef("person"))
+    own_presences = Presence.objects.filter(is_holder, participant=OuterRef("pk"), delegate_name="")
+    replaced = entries.annotate(attendee_id=F("presences__person"))
+    replaced = replaced.filter(Q(person=None) | ~Q(person=F("attendee_id")), attendee_id__isnull=False)
+    return [
+        Link(entries.alias(has_sat=Exists(own_presences)), "person"),
+        Link(replaced.alias(has_sat=Value(True)), "attendee_id"),
+    ]
+
+
+def _link_organisations(entries: QuerySet[Any]) -> list[Link]:
+    presences = get_presences().filter(participant=OuterRef("pk"))
+    own_presences = presences.filter(sat_for_id=F("participant__organisation"))
+    mandates = Mandate.objects.active(OuterRef("day")).filter(  # type: ignore[arg-type]
+        seat=OuterRef("seat"), person=OuterRef("attendee_id"), kind=Mandate.Kind.DEPUTY
+    )
+    replaced = entries.filter(seat__isnull=False).alias(
+        day=TruncDate("meeting__starts_at"), attendee_id=F("presences__person")
+    )
+    replaced = replaced.annotate(sat_for_id=Subquery(mandates.order_by().values("organisation")[:1]))
+    replaced = replaced.filter(Q(organisation=None) | ~Q(organisation=F("sat_for_id")))
+    return [
+        Link(entries.alias(has_sat=Exists(own_presences)), "organisation"),
+        Link(replaced.alias(has_sat=Value(True)), "sat_for_id"),
+    ]
 
 
 def describe_meeting(meeting: Meeting) -> str:
@@ -187,6 +251,12 @@ class Convocations(Involvement[Participant]):
 
     code = "convocation"
     label = "Séances à venir"
+    noun = "une convocation à une prochaine séance"
+    qualifiers = (
+        build_body_qualifier("meeting__body"),
+        build_meeting_qualifier("meeting", Q(state__in=COMING_STATES, is_consultation=False)),
+        ANSWER,
+    )
     model = Participant
     permissions = (VIEW_MEETINGS,)
     topic = Topic.MEETINGS
@@ -204,8 +274,17 @@ class Convocations(Involvement[Participant]):
     unaffected_by = ALL_EVENTS - outcomes.keys()
 
     def get_rows(self) -> QuerySet[Participant]:
-        states = (Meeting.State.DRAFT, Meeting.State.CONVENED)
-        return Participant.objects.on_roll().filter(meeting__state__in=states, meeting__is_consultation=False)
+        rows = Participant.objects.on_roll()
+        return rows.filter(meeting__state__in=COMING_STATES, meeting__is_consultation=False)
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        """Add the meetings under way and the deputies announced, which `SentConvocations` tells."""
+        states = (*COMING_STATES, Meeting.State.OPEN)
+        rows = Participant.objects.on_roll().with_answer()
+        rows = rows.filter(meeting__state__in=states, meeting__is_consultation=False)
+        if not asking.is_person:
+            return [Link(rows, "organisation")]
+        return [Link(rows, "person"), Link(rows.filter(answer=Answer.Kind.DEPUTY), "answer_deputy")]
 
     def get_held_filter(self, change: Change) -> Q:
         return Q(meeting__starts_at__date__gte=change.on, meeting__ends_at__gt=timezone.now())
@@ -222,6 +301,11 @@ class Proxies(Involvement[Proxy]):
 
     code = "proxy"
     label = "Pouvoirs"
+    noun = "un pouvoir pour une prochaine séance"
+    qualifiers = (
+        build_meeting_qualifier("giver__meeting", Q(state=Meeting.State.CONVENED, is_consultation=False)),
+        Choices("side", "Sens", "side", [("giver", "Donné"), ("holder", "Reçu")]),
+    )
     model = Proxy
     permissions = (VIEW_MEETINGS,)
     topic = Topic.MEETINGS
@@ -244,6 +328,12 @@ class Proxies(Involvement[Proxy]):
     def get_held_filter(self, change: Change) -> Q:
         return Q(giver__meeting__starts_at__date__gte=change.on, giver__meeting__ends_at__gt=timezone.now())
 
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        record = "person" if asking.is_person else "organisation"
+        return [
+            Link(self.get_rows().alias(side=Value(side)), f"{side}__{record}") for side in ("giver", "holder")
+        ]
+
     def describe(self, row: Proxy, reading: Reading) -> Sentence:
         meeting = row.giver.meeting
         holder = format_participant(row.holder) if row.holder else "en blanc"
@@ -257,6 +347,12 @@ class Proxies(Involvement[Proxy]):
 class Approvals(Involvement[Approval]):
     code = "approval"
     label = "Validations et signatures"
+    noun = "une demande de validation ou de signature"
+    current_words = "en attente"
+    qualifiers = (
+        build_body_qualifier("meeting__body"),
+        build_yes_no("agenda", "Objet", Q(subject=Approval.Subject.AGENDA), "Ordre du jour", "Procès-verbal"),
+    )
     model = Approval
     permissions = (VIEW_MEETINGS,)
     topic = Topic.MEETINGS
@@ -303,6 +399,8 @@ class DatePolls(Involvement[DatePollInvitee]):
 
     code = "date_poll"
     label = "Sondages de dates"
+    noun = "un sondage de dates"
+    qualifiers = (build_yes_no("answered", "Réponse", ~Q(answers={}), "Réponse reçue", "Aucune réponse"),)
     model = DatePollInvitee
     permissions = ("governance.change_body",)
     topic = Topic.MEETINGS

@@ -89,6 +89,7 @@ class SentConvocations(Involvement[Participant]):
 
     code = "sent_convocation"
     label = "Convocations"
+    asked_as = "convocation"
     model = Participant
     permissions = ("governance.view_meeting",)
     topic = Topic.MEETINGS

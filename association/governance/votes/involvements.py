@@ -6,10 +6,11 @@ from typing import Any
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.html import format_html
 
-from association.governance.meetings.involvements import VIEW_MEETINGS, describe_meeting
+from association.governance.meetings.involvements import describe_meeting
 from association.governance.meetings.outcomes import FollowRoll
 from association.governance.meetings.resending import ResendConsultation
 from association.governance.models import Candidate, Meeting, Participant, Resolution, WrittenVote
+from association.governance.qualifiers import VIEW_MEETINGS, build_body_qualifier, build_meeting_qualifier
 from association.governance.votes.outcomes import (
     CANDIDACY_OUTCOMES,
     CHANGE_DECISIONS,
@@ -17,6 +18,7 @@ from association.governance.votes.outcomes import (
     ReleaseDecision,
 )
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
+from association.involvements.qualifiers import Case, Cases, DateRange, build_yes_no
 from association.involvements.registry import (
     Involvement,
     Line,
@@ -34,12 +36,30 @@ from cms.core.french import french_date
 
 VIEW_DECISIONS = "governance.view_resolution"
 State = Resolution.State
+#: Whether a vote was received, and never which.
+HAS_VOTED = Q(Exists(WrittenVote.objects.valid().filter(participant=OuterRef("pk"))))
 
 
 @register
 class Candidacies(Involvement[Candidate]):
     code = "candidacy"
     label = "Candidatures à une élection"
+    noun = "une candidature à une élection"
+    current_words = "à venir"
+    qualifiers = (
+        build_body_qualifier("resolution__item__meeting__body", label="Instance qui élit"),
+        Cases(
+            "result",
+            "Résultat",
+            {
+                "elected": Case("Siège obtenu", Q(elected=True)),
+                "not_elected": Case(
+                    "Siège non obtenu", Q(elected=False, withdrawn=False, resolution__state=State.PROCLAIMED)
+                ),
+                "withdrawn": Case("Candidature retirée", Q(elected=False, withdrawn=True)),
+            },
+        ),
+    )
     model = Candidate
     permissions = (VIEW_DECISIONS,)
     topic = Topic.ROLES
@@ -89,6 +109,14 @@ class Consultations(Involvement[Participant]):
 
     code = "consultation"
     label = "Consultations écrites"
+    noun = "une consultation écrite"
+    qualifiers = (
+        build_body_qualifier("meeting__body"),
+        build_meeting_qualifier(
+            "meeting", Q(is_consultation=True, convened_at__isnull=False), "Consultation"
+        ),
+        build_yes_no("voted", "Participation", HAS_VOTED, "Vote reçu", "Sans vote"),
+    )
     model = Participant
     permissions = (VIEW_MEETINGS,)
     topic = Topic.MEETINGS
@@ -116,9 +144,8 @@ class Consultations(Involvement[Participant]):
         return Q(meeting__state=Meeting.State.CONVENED)
 
     def prepare(self, rows: QuerySet[Participant], reading: Reading) -> QuerySet[Participant]:
-        votes = WrittenVote.objects.valid().filter(participant=OuterRef("pk"))
         rows = rows.select_related("meeting__body", "person", "organisation")
-        return rows.annotate(has_voted=Exists(votes))
+        return rows.annotate(has_voted=HAS_VOTED)
 
     def describe(self, row: Any, reading: Reading) -> Sentence:
         meeting = row.meeting
@@ -148,6 +175,9 @@ def _is_vote_awaited(row: Any) -> bool:
 class DecisionsToCarryOut(Involvement[Resolution]):
     code = "resolution"
     label = "Décisions à exécuter"
+    noun = "une décision à sa charge"
+    current_words = "encore à exécuter"
+    qualifiers = (build_body_qualifier("item__meeting__body"), DateRange("due", "Échéance", "due_on"))
     model = Resolution
     permissions = (VIEW_DECISIONS,)
     person = ("owner",)

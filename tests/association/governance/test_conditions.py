@@ -74,3 +74,54 @@ def test_whoever_sends_newsletters_finds_who_sits_and_no_more(board, create_staf
     ):
         with pytest.raises(QuestionError, match="Vos rôles"):
             ask(model, sender, condition)
+
+
+def get_attendance(model, user, meeting):
+    """Return who was present, represented and absent."""
+    return [
+        ask(model, user, Condition("meeting", {"meeting": [str(meeting.pk)], "attendance": [case]}))
+        for case in ("present", "represented", "absent")
+    ]
+
+
+@pytest.mark.both_databases
+def test_attendance_of_one_meeting_tells_who_really_sat(board, secretary, create_staff_user):
+    meeting = scenes.create_meeting(board, "closed", in_days=-3)
+    present, giver, absent, replaced = rows = [
+        scenes.add_holder(meeting, name) for name in ("Un", "Deux", "Trois", "Quatre")
+    ]
+    for row in rows:
+        scenes.update(row, organisation=factories.OrganisationFactory())
+    deputy = add_mandate(replaced.seat, "Cinq", factories.OrganisationFactory(), kind="deputy")
+    scenes.arrive(present)
+    scenes.add_proxy(giver, present)
+    replaced.presences.create(person=deputy.person, arrived_at=meeting.starts_at)
+    elsewhere = scenes.add_holder(scenes.create_meeting(board, "closed", in_days=-9), "Six")
+    scenes.arrive(elsewhere)
+
+    cases = ([present, deputy], [giver, replaced], [absent])
+    assert get_attendance(Person, secretary, meeting) == [{row.person for row in case} for case in cases]
+    assert get_attendance(Organisation, secretary, meeting) == [
+        {row.organisation for row in case} for case in cases
+    ]
+    assert ask(Person, secretary, Condition("meeting")) == {present.person, deputy.person, elsewhere.person}
+    # Whoever only reads the mandates does not learn who came for a member.
+    assert get_attendance(Organisation, create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR), meeting) == [
+        {row.organisation for row in case} for case in ([present, replaced], [giver], [absent])
+    ]
+
+
+def test_coming_meeting_tells_who_has_answered_and_who_holds_a_proxy(board, secretary):
+    meeting = scenes.create_meeting(board, "convened", in_days=3)
+    silent, giver, replaced = (scenes.add_holder(meeting, name) for name in ("Un", "Deux", "Trois"))
+    deputy = scenes.create_person("Quatre")
+    giver.answers.create(kind="proxy", via="staff")
+    replaced.answers.create(kind="deputy", deputy=deputy, via="staff")
+    scenes.add_proxy(giver, silent)
+    for code, values, people in (
+        ("convocation", {"answer": ["none"]}, {silent.person}),
+        ("convocation", {"answer": ["replaced"]}, {replaced.person, deputy}),
+        ("proxy", {"side": ["giver"]}, {giver.person}),
+        ("proxy", {"side": ["holder"]}, {silent.person}),
+    ):
+        assert ask(Person, secretary, Condition(code, values)) == people
