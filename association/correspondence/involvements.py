@@ -12,6 +12,7 @@ from django.utils.text import Truncator
 
 from association.correspondence.access import OPENING_PERMISSIONS
 from association.correspondence.models import Correspondence, CorrespondenceQuerySet
+from association.involvements.columns import LastDate
 from association.involvements.events import ALL_EVENTS
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from cms.backoffice.display import Tone, link, link_to_record, status_tag
@@ -67,6 +68,7 @@ class Notes(CorrespondenceInvolvement):
     position = 10
     last_date_label = "Dernière note"
     absence_label = "Aucune note"
+    columns = (LastDate("Dernière note"),)
 
     def get_rows(self) -> QuerySet[Correspondence]:
         return Correspondence.objects.filter(kind=Correspondence.Kind.NOTE)

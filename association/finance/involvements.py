@@ -6,7 +6,7 @@ from datetime import date
 from functools import cached_property, lru_cache, partial
 from typing import Any
 
-from django.db.models import F, Model, Q, QuerySet
+from django.db.models import F, Model, OuterRef, Q, QuerySet, Subquery
 from django.db.models.lookups import GreaterThan
 from django.urls import reverse
 from django.utils.html import format_html
@@ -19,6 +19,7 @@ from association.finance.querysets import IS_OWED_BACK, WHOLE_LEDGER_PERMISSION,
 from association.finance.resending import ResendInvoice
 from association.finance.rules import InvoiceState, Source
 from association.involvements.asking import Asking, Link, Period
+from association.involvements.columns import Total
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
 from association.involvements.qualifiers import Case, Cases, Choices, NumberRange
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
@@ -75,6 +76,12 @@ class Outstanding(NumberRange):
     def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
         balances = super().filter(rows.model.objects.with_balance(asking.on), values, asking)
         return rows.filter(pk__in=balances.values("pk"))
+
+
+def select_outstanding(asking: Asking) -> Subquery:
+    return Subquery(
+        Invoice.objects.with_balance(asking.on).filter(pk=OuterRef("pk")).values("outstanding_sum")
+    )
 
 
 def build_state_filter(state: InvoiceState, asking: Asking) -> Q:
@@ -138,6 +145,7 @@ class Invoices(LedgerInvolvement[Invoice]):
     permissions = (VIEW_PERMISSION,)
     start = "issued_on"
     position = 10
+    columns = (Total("Reste dû", build_amount=select_outstanding),)
     outcomes = {
         **dict.fromkeys(CLOSING_EVENTS, (KeepOwed(), WriteOffInvoice())),
         **on_new_address(ResendInvoice()),

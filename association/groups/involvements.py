@@ -41,6 +41,7 @@ from association.groups.permissions import MEETING_DETAILS_PERMISSIONS
 from association.groups.qualifiers import ANSWER, build_group_qualifier, build_meeting_qualifier
 from association.groups.represented import join_main_posts
 from association.involvements.asking import Asking, Link, Period
+from association.involvements.columns import LastDate, Names
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind
 from association.involvements.qualifiers import Choices, DateRange
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
@@ -96,6 +97,7 @@ class GroupRoles(Involvement[GroupRole]):
     start = "told_start_on"
     end = "told_end_on"
     line = Line.GROUPS
+    columns = (Names("Groupes", "group__name"),)
     position = 40
     covers = ("groups.GroupRole.organisation",)
     outcomes = {
@@ -246,6 +248,7 @@ class GroupMeetingsAttended(Involvement[Invitee]):
     organisation = ("organisation",)
     only_narrows = True
     start = "meeting__starts_at"
+    columns = (LastDate("Dernière réunion de groupe"),)
     position = 40
     related = ("meeting__group", "organisation")
     unaffected_by = ALL_EVENTS

@@ -11,6 +11,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
+from dateutil.relativedelta import relativedelta
 from django import forms
 from django.core.exceptions import ValidationError
 from django.db.models import Q, QuerySet
@@ -55,6 +56,10 @@ class Qualifier:
     def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
         """Filter the rows to values that `describe()` accepts."""
         raise NotImplementedError
+
+    def move_back(self, values: Sequence[str], years: int) -> Sequence[str]:
+        """Return the values that ask the same thing some years earlier."""
+        return values
 
 
 @dataclass(frozen=True)
@@ -226,6 +231,14 @@ class NumberRange(Range):
 
 
 @dataclass(frozen=True)
+class YearRange(NumberRange):
+    """Calendar years, such as that of a due."""
+
+    def move_back(self, values: Sequence[str], years: int) -> Sequence[str]:
+        return ["" if year is None else str(year - years) for year in self.parse(values)]
+
+
+@dataclass(frozen=True)
 class DateRange(Range):
     def build_field(self) -> forms.Field:
         return DateField(required=False)
@@ -235,6 +248,9 @@ class DateRange(Range):
 
     def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
         return rows.filter(build_days_filter(rows, self.path, *self.parse(values)))
+
+    def move_back(self, values: Sequence[str], years: int) -> Sequence[str]:
+        return [str(day - relativedelta(years=years)) if day else "" for day in self.parse(values)]
 
 
 def describe_days(first_day: date | None, last_day: date | None) -> str:

@@ -30,6 +30,7 @@ from django.utils.html import format_html
 from association.involvements.asking import ORGANISATION as ORGANISATION
 from association.involvements.asking import PERSON as PERSON
 from association.involvements.asking import Asking, Link, Period, QuestionError, build_days_filter
+from association.involvements.columns import Summary
 from association.involvements.criterion import Criterion
 from association.involvements.events import Change, EventKind, Outcome
 from cms.core.dated import active_on_q, ends_after_q, today
@@ -132,6 +133,7 @@ class Involvement[Row: Model](Criterion):
         max_held: The number of current rows that « En cours » lists, if an action leads to them all.
         logged_as: The actions of the audit log that its rows tell, so that no change repeats them.
         covers: The other fields that it accounts for to the system check, as "app_label.Model.field".
+        columns: What it adds to « Colonnes » and to the exports of the lists: see `columns.py`.
         last_date_label: The heading of its column in the list of members, if it has `get_dated_rows()`.
             Saved views know the column by these words.
         absence_label: The choice of that list's filter « Depuis un an » for the members without a row.
@@ -157,6 +159,7 @@ class Involvement[Row: Model](Criterion):
     max_held: int | None = None
     logged_as: tuple[str, ...] = ()
     covers: tuple[str, ...] = ()
+    columns: Sequence[Summary] = ()
     last_date_label = ""
     absence_label = ""
     outcomes: Mapping[EventKind, Sequence[Outcome]] = {}

@@ -7,7 +7,9 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.involvements.asking import ORGANISATION
 from association.involvements.changes import Changes
+from association.involvements.columns import Number
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
 from association.involvements.outcomes import Follow
 from association.involvements.qualifiers import Text
@@ -94,6 +96,7 @@ class Posts(Involvement[Affiliation]):
     end = "end_on"
     position = 60
     max_held = 50
+    columns = (Number("Personnes en poste", "person", only=ORGANISATION),)
     noun = "un poste"
     is_link = True
     qualifiers = (Text("function", "Fonction", "function"),)

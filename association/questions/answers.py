@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
+from itertools import batched
 from typing import Any
 
 from django.apps import apps
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
 from association.involvements.asking import EVER, ORGANISATION, PERSON, Asking, Link, QuestionError
 from association.involvements.criterion import Criterion
@@ -19,6 +20,8 @@ from cms.backoffice.link_permissions import READ_PERMISSIONS
 
 NOBODY = Q(pk__isnull=True)
 EVERYBODY = Q(pk__isnull=False)
+#: SQLite joins no more SELECT statements in one UNION.
+MAX_UNITED = 500
 
 
 class Answerer:
@@ -104,6 +107,12 @@ class Answerer:
         if key not in self._words:
             self._words[key] = self.get_qualifier(criterion, code).describe(values, self.asking)
         return self._words[key]
+
+
+def unite(selections: Sequence[QuerySet[Any]]) -> Iterator[Any]:
+    """Yield the rows of some querysets that have the same columns and no order, with one query."""
+    for first, *others in batched(selections, MAX_UNITED, strict=False):
+        yield from first.union(*others, all=True).order_by() if others else first
 
 
 def _check_shape(condition: Condition, criterion: Criterion) -> None:

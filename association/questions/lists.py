@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from functools import cached_property
+from typing import Any
 
 from django.db.models import Q, QuerySet
 from django.urls import reverse
 
 from association.involvements.asking import Asking, QuestionError
 from association.questions.answers import NOBODY, Answerer
+from association.questions.columns import InvolvementColumnsView
+from association.questions.count_views import COUNT_PARAM, CountingView
 from association.questions.question import QUESTION_PARAM, Condition, Group, dump_question, load_question
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.views.listing import RecordIndexView
@@ -20,12 +23,12 @@ def build_list_url(list_name: str, *parts: Condition | Group, **parameters: obje
     return reverse(f"{list_name}:index", query={QUESTION_PARAM: dump_question(Group(parts)), **parameters})
 
 
-class QuestionIndexView(RecordIndexView):
+class QuestionIndexView(CountingView, InvolvementColumnsView):
     """The list of people or of organisations, whose address holds a question."""
 
     template_name = "association/questions/index.html"
     results_template_name = "association/questions/results.html"
-    own_params = (*RecordIndexView.own_params, QUESTION_PARAM)
+    own_params = (*RecordIndexView.own_params, COUNT_PARAM, QUESTION_PARAM)
     #: What the list opens on, unless its address has a question or a search.
     default_question = Group()
 
@@ -54,3 +57,13 @@ class QuestionIndexView(RecordIndexView):
 
     def filter_queryset(self, queryset: QuerySet) -> QuerySet:
         return super().filter_queryset(queryset).filter(self.answer[0])
+
+    def paginate_queryset(self, queryset: QuerySet, page_size: int) -> tuple[Any, Any, Any, bool]:
+        """Answer the question once, as keys, rather than once for the count and again for the page."""
+        if self.filter_errors or not self.question.parts:
+            return super().paginate_queryset(queryset, page_size)
+        keys = queryset.values_list("pk", flat=True)
+        len(keys)  # The paginator then counts and slices the rows that are loaded.
+        paginator, page, page_keys, has_other_pages = super().paginate_queryset(keys, page_size)
+        page.object_list = self.order_queryset(self.get_base_queryset()).filter(pk__in=page_keys)
+        return paginator, page, page.object_list, has_other_pages

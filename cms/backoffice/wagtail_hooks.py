@@ -122,7 +122,7 @@ def register_all_tasks_page():
 def back_office_css():
     components = (
         "base", "status", "tabs", "notices", "detail", "tables", "actions", "forms", "timeline",
-        "bars", "image-crops", "home", "help", "print",
+        "bars", "counts", "image-crops", "home", "help", "print",
     )  # fmt: skip
     paths = ["cms/site/tokens.css", *(f"cms/backoffice/{name}.css" for name in components)]
     links = ((static(path),) for path in paths)

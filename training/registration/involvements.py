@@ -15,6 +15,7 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from association.involvements.asking import EVER, SEND_NEWSLETTERS, Asking, Link, Period, build_days_filter
+from association.involvements.columns import LastDate
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind
 from association.involvements.qualifiers import Choices, DateRange
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
@@ -219,6 +220,7 @@ class SessionsAttended(Involvement[AttendanceMark]):
     start = "attended_on"
     last_date_label = "Dernière formation"
     absence_label = "Aucune formation suivie"
+    columns = (LastDate("Dernière formation"),)
     unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[AttendanceMark]:

@@ -14,6 +14,7 @@ from association.governance.bodies.outcomes import SEAT_OUTCOMES
 from association.governance.models import Body, Mandate, Seat
 from association.governance.qualifiers import TermEndRange, build_body_qualifier
 from association.involvements.asking import SEND_NEWSLETTERS, Asking, Link, Period
+from association.involvements.columns import Names
 from association.involvements.events import ALL_EVENTS
 from association.involvements.qualifiers import Choices
 from association.involvements.registry import (
@@ -61,6 +62,7 @@ class Mandates(Involvement[Mandate]):
     start = "start_on"
     end = "day_after_last"
     line = Line.SEATS
+    columns = (Names("Sièges", "seat__body__short_name"),)
     position = 30
     related = ("seat__body", "seat__college", "person")
     covers = ("governance.Mandate.organisation",)

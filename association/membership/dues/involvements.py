@@ -13,7 +13,7 @@ from association.finance.involvements import VIEW_PERMISSION, Outstanding, descr
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.involvements.asking import Asking, Link, Period, build_days_filter
 from association.involvements.events import ORGANISATION_EVENTS, Change
-from association.involvements.qualifiers import Case, Cases, NumberRange
+from association.involvements.qualifiers import Case, Cases, YearRange
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import offer_transitions
 from association.involvements.year import Year, YearFacts
@@ -114,7 +114,7 @@ class CalledDues(DueInvolvement):
     noun = "une cotisation"
     qualifiers = (
         Cases("state", "Statut", STATES),
-        NumberRange("year", "Année", "year"),
+        YearRange("year", "Année", "year"),
         Outstanding("outstanding", "Reste dû, en euros", "outstanding_sum"),
     )
     organisation = ("membership__organisation", "invoice__organisation")

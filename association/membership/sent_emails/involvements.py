@@ -12,6 +12,7 @@ from django.utils.html import format_html
 from association.correspondence import access
 from association.correspondence.involvements import build_reference
 from association.involvements.asking import Asking, Link, Period
+from association.involvements.columns import LastDate
 from association.involvements.events import ALL_EVENTS
 from association.involvements.registry import Involvement, Reading, Sentence, Topic, register
 from association.membership.services.messages import get_sent_messages, select_terms_with_message
@@ -43,6 +44,7 @@ class SentEmails(Involvement[Message]):
     unaffected_by = ALL_EVENTS
     last_date_label = "Dernier e-mail"
     absence_label = "Aucun e-mail envoyé"
+    columns = (LastDate("Dernier e-mail"),)
 
     def is_readable(self, reading: Reading) -> bool:
         if reading.is_person:
