@@ -41,11 +41,8 @@ def create_data_collections(staff, years):
     services.install_default_indicators()
     indicators = Indicator.objects.in_bulk(field_name="code")
     centres = list(Organisation.objects.filter(pk__in=TumorBoard.objects.values("centre")).order_by("pk"))
-    facilities = list(
-        Organisation.objects.filter(pk__in=TumorBoard.objects.values("organisation")).order_by("pk")[
-            :FACILITIES
-        ]
-    )
+    hosts = Organisation.objects.filter(pk__in=TumorBoard.objects.values("organisation")).order_by("pk")
+    facilities = [host for host in hosts if host not in centres][:FACILITIES]
     secretary_centre = DirectoryContact.objects.get(person__user__email=SECRETARY).organisation
     places = [
         secretary_centre,
