@@ -6,7 +6,9 @@ from django.db.models import CharField, Exists, OuterRef, Q, QuerySet, Subquery,
 from django.db.models.functions import Cast, Coalesce, Concat
 from django.utils.html import format_html
 
+from association.involvements.asking import Asking
 from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
+from association.involvements.qualifiers import Choices, DateRange, NumberRange, Records
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from association.involvements.year import Year, YearFacts
@@ -17,7 +19,16 @@ from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import french_date
 from observatory.indicators.rules import format_value
-from observatory.models import Alert, EditionDelivery, IndicatorValue, Lesson, MeetingCount, Submission
+from observatory.models import (
+    Alert,
+    Collection,
+    EditionDelivery,
+    Indicator,
+    IndicatorValue,
+    Lesson,
+    MeetingCount,
+    Submission,
+)
 from observatory.submissions.outcomes import AskAbsorber, KeepSubmission, WithdrawSubmission
 from observatory.tones import get_submission_tone, get_task_tone
 
@@ -31,6 +42,7 @@ class ActivityAlerts(Involvement[Alert]):
 
     code = "activity_alert"
     label = "Alertes à expliquer"
+    noun = "une alerte sur l’activité de ses RCP"
     model = Alert
     permissions = ("observatory.view_alert", "observatory.change_alert")
     topic = Topic.ALERTS
@@ -50,6 +62,9 @@ class ActivityAlerts(Involvement[Alert]):
         """Spare the query on any other kind of organisation."""
         kind = reading.record.type
         return kind is not None and kind.code == CENTRE_TYPE_CODE and super().is_readable(reading)
+
+    def is_askable(self, asking: Asking) -> bool:
+        return any(map(asking.user.has_perm, self.permissions))
 
     def filter_by_record(self, rows: QuerySet[Alert], reading: Reading) -> QuerySet[Alert]:
         return rows.filter(scope=f"{CENTRE_SCOPE_PREFIX}{reading.record.pk}")
@@ -72,12 +87,18 @@ class BoardActivity(Involvement[MeetingCount]):
 
     code = "board_activity"
     label = "Séances de RCP"
+    noun = "une séance de RCP comptée"
     model = MeetingCount
     permissions = ("observatory.view_extract",)
     topic = Topic.CARE
     organisation = ("board__organisation",)
     related = ("board__organisation",)
     unaffected_by = ALL_EVENTS
+    qualifiers = (DateRange("day", "Date", "on"),)
+    applies_to_sites = False
+
+    def get_rows(self) -> QuerySet[MeetingCount]:
+        return MeetingCount.objects.filter(replaced_by=None)
 
     def describe(self, row: MeetingCount, reading: Reading) -> Sentence:
         return Sentence(str(row))
@@ -94,6 +115,7 @@ class Submissions(Involvement[Submission]):
 
     code = "submission"
     label = "Données à transmettre ou à valider"
+    noun = "des données demandées par l’observatoire"
     model = Submission
     permissions = ("observatory.change_collection",)
     topic = Topic.CARE
@@ -104,6 +126,10 @@ class Submissions(Involvement[Submission]):
     related = ("collection", "organisation")
     outcomes = {EventKind.ABSORPTION: [AskAbsorber(), KeepSubmission(), WithdrawSubmission()]}
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (
+        Records("collection", "Collecte", "collection", lambda _: Collection.objects.all()),
+        Choices("state", "État", "state", Submission.State.choices),
+    )
 
     def get_rows(self) -> QuerySet[Submission]:
         return Submission.objects.annotate(happened_on=Coalesce("submitted_on", "collection__opened_on"))
@@ -139,6 +165,7 @@ class IndicatorValues(Involvement[IndicatorValue]):
 
     code = "indicator_value"
     label = "Derniers indicateurs"
+    noun = "une valeur d’indicateur"
     model = IndicatorValue
     permissions = ("observatory.view_indicator",)
     topic = Topic.CARE
@@ -146,6 +173,10 @@ class IndicatorValues(Involvement[IndicatorValue]):
     position = 80
     related = ("indicator", "organisation")
     unaffected_by = ALL_EVENTS
+    qualifiers = (
+        Records("indicator", "Indicateur", "indicator", lambda _: Indicator.objects.all()),
+        NumberRange("year", "Année", "year"),
+    )
 
     def get_rows(self) -> QuerySet[IndicatorValue]:
         return IndicatorValue.objects.current().exclude(status=IndicatorValue.Status.WITHDRAWN)
@@ -168,6 +199,7 @@ class IndicatorValues(Involvement[IndicatorValue]):
 class EditionsDelivered(Involvement[EditionDelivery]):
     code = "edition_delivery"
     label = "Rapports reçus"
+    noun = "un rapport reçu"
     model = EditionDelivery
     permissions = ("observatory.view_edition",)
     topic = Topic.EMAILS
@@ -191,6 +223,7 @@ class EditionsDelivered(Involvement[EditionDelivery]):
 class LessonActions(Involvement[Lesson]):
     code = "lesson"
     label = "Actions des retours d’expérience"
+    noun = "une action d’un retour d’expérience"
     model = Lesson
     permissions = ("observatory.view_lesson",)
     person = ("responsible",)

@@ -14,6 +14,7 @@ from association.correspondence.access import OPENING_PERMISSIONS
 from association.correspondence.models import Correspondence, CorrespondenceQuerySet
 from association.involvements.columns import LastDate
 from association.involvements.events import ALL_EVENTS
+from association.involvements.qualifiers import Case, Cases
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from cms.backoffice.display import Tone, link, link_to_record, status_tag
 from cms.core.dated import today
@@ -64,11 +65,13 @@ class Notes(CorrespondenceInvolvement):
     code = "note"
     logged_as = ("correspondence.add_note", "correspondence.file_letter")
     label = "Notes"
+    noun = "une note"
     topic = Topic.NOTES
     position = 10
     last_date_label = "Dernière note"
     absence_label = "Aucune note"
     columns = (LastDate("Dernière note"),)
+    can_be_current = False
 
     def get_rows(self) -> QuerySet[Correspondence]:
         return Correspondence.objects.filter(kind=Correspondence.Kind.NOTE)
@@ -99,9 +102,20 @@ class Notes(CorrespondenceInvolvement):
 class Messages(CorrespondenceInvolvement):
     code = "message"
     label = "Messages écrits et courriers reçus"
+    noun = "un message ou un courrier"
     topic = Topic.EMAILS
     position = 10
     includes_sites = False
+    qualifiers = (
+        Cases(
+            "direction",
+            "Sens",
+            {
+                "sent": Case("Envoyé", Q(kind=Correspondence.Kind.SENT)),
+                "received": Case("Reçu", Q(kind=Correspondence.Kind.RECEIVED)),
+            },
+        ),
+    )
 
     def get_rows(self) -> QuerySet[Correspondence]:
         return Correspondence.objects.filter(

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.html import format_html
 
+from association.involvements.asking import Asking, Link, Period
 from association.involvements.events import ALL_EVENTS, ORGANISATION_EVENTS, EventKind
+from association.involvements.qualifiers import Choices, DateRange
 from association.involvements.registry import (
     Involvement,
     Line,
@@ -41,6 +44,7 @@ class LifeEvents(Involvement[LifeEvent]):
 
     code = "life_event"
     label = "Changements de situation"
+    noun = "un changement de situation"
     model = LifeEvent
     permissions = ("people.view_person", "organisations.view_organisation")
     topic = Topic.CHANGES
@@ -53,6 +57,12 @@ class LifeEvents(Involvement[LifeEvent]):
     related = ("person", "successor", "organisation", "new_organisation")
     logged_as = ("people.gone",)
     unaffected_by = ALL_EVENTS
+    qualifiers = (
+        Choices("kind", "Changement", "kind", EventKind.choices),
+        Choices("state", "État", "state", LifeEvent.State.choices),
+        DateRange("on", "Date d’effet", "on"),
+    )
+    includes_sites = False
 
     def filter_by_record(self, rows: QuerySet[LifeEvent], reading: Reading) -> QuerySet[LifeEvent]:
         """Leave out the moves of an organisation's staff, and those that merely name a successor."""
@@ -61,6 +71,15 @@ class LifeEvents(Involvement[LifeEvent]):
             return rows.filter(Q(person=record) | Q(successor=record, kind=EventKind.DIRECTOR))
         is_own = Q(organisation=record, kind__in=sorted(ORGANISATION_EVENTS))
         return rows.filter(is_own | Q(new_organisation=record, kind=EventKind.ABSORPTION))
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        own, other = super().get_links(asking, period)
+        if asking.is_person:
+            return [own, replace(other, rows=other.rows.filter(kind=EventKind.DIRECTOR))]
+        return [
+            replace(own, rows=own.rows.filter(kind__in=sorted(ORGANISATION_EVENTS))),
+            replace(other, rows=other.rows.filter(kind=EventKind.ABSORPTION)),
+        ]
 
     def filter_readable(self, rows: QuerySet[LifeEvent], user: User) -> QuerySet[LifeEvent]:
         return filter_readable_events(rows, user)

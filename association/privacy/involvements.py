@@ -13,6 +13,7 @@ from cms.backoffice.display import link_to_record
 class ErasureRequests(Involvement[ErasureRequest]):
     code = "erasure_request"
     label = "Demandes d’effacement"
+    noun = "une demande d’effacement"
     model = ErasureRequest
     permissions = ("privacy.view_erasurerequest",)
     person = ("person",)

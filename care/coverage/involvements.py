@@ -7,6 +7,7 @@ from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, EventKind
 from association.involvements.outcomes import TransferField
+from association.involvements.qualifiers import Choices
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from care.models import RegionalNeed
@@ -18,6 +19,7 @@ from cms.backoffice.display import link_to_record, status_tag
 class RegionalNeeds(Involvement[RegionalNeed]):
     code = "regional_need"
     label = "Demandes au réseau"
+    noun = "une demande au réseau"
     model = RegionalNeed
     permissions = ("care.view_regionalneed",)
     topic = Topic.CARE
@@ -28,6 +30,7 @@ class RegionalNeeds(Involvement[RegionalNeed]):
     related = ("organisation",)
     outcomes = {EventKind.ABSORPTION: [TransferField("organisation")]}
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (Choices("topic", "Sujet", "topic", RegionalNeed.Topic.choices),)
 
     def get_current_filter(self) -> Q:
         return Q(state__in=RegionalNeed.OPEN_STATES)

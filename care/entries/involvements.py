@@ -10,6 +10,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind, Outcome
+from association.involvements.qualifiers import Choices, Records
 from association.involvements.registry import (
     Action,
     Involvement,
@@ -21,6 +22,8 @@ from association.involvements.registry import (
     register,
 )
 from association.involvements.sentences import add_parties, describe_period
+from association.organisations.models import SupportiveCare, TumourSite
+from care.care_services.kinds import kind_choices
 from care.entries.outcomes import (
     CloseEntry,
     EndContact,
@@ -71,6 +74,7 @@ class BaseEntries[Row: Entry](Involvement[Row]):
     """The entries of one directory. They have no start: the day on which one was typed tells nothing."""
 
     topic = Topic.CARE
+    applies_to_sites = False
     related: tuple[str, ...] = ("organisation",)
     prefetched: tuple[str, ...] = ("changes",)
 
@@ -92,6 +96,7 @@ class BaseEntries[Row: Entry](Involvement[Row]):
 class Boards(BaseEntries[TumorBoard]):
     code = "board"
     label = "RCP"
+    noun = "une RCP"
     model = TumorBoard
     permissions = ("care.view_tumorboard",)
     person = ("coordinator",)
@@ -104,6 +109,10 @@ class Boards(BaseEntries[TumorBoard]):
         EventKind.ABSORPTION: _build_absorption_outcomes("care.change_tumorboard"),
     }
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (
+        Records("site", "Localisation", "sites", lambda _: TumourSite.objects.all()),
+        Choices("kind", "Type", "kind", TumorBoard.Kind.choices),
+    )
 
     def describe(self, row: TumorBoard, reading: Reading) -> Sentence:
         text = link_to_record(row, row.title)
@@ -125,6 +134,7 @@ class FollowedBoards(Involvement[TumorBoard]):
 
     code = "followed_board"
     label = "RCP suivies"
+    noun = "une RCP suivie dans son agenda"
     model = TumorBoard
     permissions = ("privacy.view_erasurerequest",)
     topic = Topic.CARE
@@ -146,12 +156,17 @@ class FollowedBoards(Involvement[TumorBoard]):
 class Services(BaseEntries[CareService]):
     code = "care_service"
     label = "Offres de soins"
+    noun = "une offre de soins"
     model = CareService
     permissions = ("care.view_careservice",)
     organisation = ("organisation",)
     position = 30
     outcomes = {EventKind.ABSORPTION: _build_absorption_outcomes("care.change_careservice")}
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (
+        Choices("kind", "Type", "kind", kind_choices()),
+        Records("care_type", "Soin de support", "care_types", lambda _: SupportiveCare.objects.all()),
+    )
 
     def describe(self, row: CareService, reading: Reading) -> Sentence:
         text = add_parties(link_to_record(row, row.title), reading, row.organisation)
@@ -162,6 +177,7 @@ class Services(BaseEntries[CareService]):
 class AssociatedSites(BaseEntries[AssociatedSite]):
     code = "associated_site"
     label = "Sites associés"
+    noun = "une convention de site associé"
     model = AssociatedSite
     permissions = ("care.view_associatedsite",)
     organisation = ("organisation", "partner")
@@ -193,6 +209,7 @@ class ClosedEntries(Involvement[Entry]):
 
     code = "closed_entry"
     label = "Fiches d’annuaire fermées"
+    noun = "une fiche d’annuaire fermée"
     model = Entry
     permissions = tuple(f"care.view_{directory}" for directory in ENTRY_NOUNS)
     topic = Topic.CARE
@@ -205,6 +222,7 @@ class ClosedEntries(Involvement[Entry]):
     start = "closed_on"
     related = ("organisation",)
     unaffected_by = ALL_EVENTS
+    applies_to_sites = False
 
     def get_rows(self) -> QuerySet[Entry]:
         return Entry.objects.filter(closed_on__isnull=False)
@@ -221,6 +239,7 @@ class ClosedEntries(Involvement[Entry]):
 class DirectoryContacts(Involvement[DirectoryContact]):
     code = "directory_contact"
     label = "Secrétaires de RCP"
+    noun = "un secrétariat de RCP"
     model = DirectoryContact
     permissions = ("care.view_directorycontact",)
     topic = Topic.ROLES
@@ -236,6 +255,8 @@ class DirectoryContacts(Involvement[DirectoryContact]):
         EventKind.ABSORPTION: [TransferContact(), EndContact()],
     }
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    is_link = True
+    applies_to_sites = False
 
     def describe(self, row: DirectoryContact, reading: Reading) -> Sentence:
         text = add_parties(link_to_record(row, "Secrétaire de RCP"), reading, row.person, row.organisation)
@@ -246,6 +267,7 @@ class DirectoryContacts(Involvement[DirectoryContact]):
 class ErrorReports(Involvement[ErrorReport]):
     code = "error_report"
     label = "Erreurs signalées dans les annuaires"
+    noun = "une erreur signalée dans un annuaire"
     model = ErrorReport
     permissions = ("care.view_errorreport",)
     topic = Topic.CARE
@@ -255,6 +277,8 @@ class ErrorReports(Involvement[ErrorReport]):
     position = 65
     related = ("organisation", "entry__organisation")
     unaffected_by = ALL_EVENTS
+    qualifiers = (Choices("topic", "Sujet", "topic", ErrorReport.Topic.choices),)
+    applies_to_sites = False
 
     def get_current_filter(self) -> Q:
         return Q(answered_on=None)

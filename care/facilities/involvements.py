@@ -5,8 +5,10 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, EventKind
+from association.involvements.qualifiers import Choices, NumberRange, Records
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties, describe_period
+from association.organisations.models import CancerActivity, Organisation
 from care.facilities.actions import offer_creation
 from care.facilities.outcomes import EndAttachment, KeepAttachment, TransferAttachment
 from care.models import CentreAttachment, DccDeployment, DeclaredActivity
@@ -19,6 +21,7 @@ from cms.core.french import format_count, format_thousands, french_date
 class CentreAttachments(Involvement[CentreAttachment]):
     code = "centre_attachment"
     label = "Rattachements aux 3C"
+    noun = "un rattachement à un 3C"
     model = CentreAttachment
     permissions = ("care.view_centreattachment",)
     topic = Topic.CARE
@@ -29,6 +32,14 @@ class CentreAttachments(Involvement[CentreAttachment]):
     related = ("facility", "centre")
     outcomes = {EventKind.ABSORPTION: [TransferAttachment(), KeepAttachment(), EndAttachment()]}
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (
+        Records(
+            "centre",
+            "3C",
+            "centre",
+            lambda _: Organisation.objects.filter(pk__in=CentreAttachment.objects.values("centre")),
+        ),
+    )
 
     def describe(self, row: CentreAttachment, reading: Reading) -> Sentence:
         label = "Rattachement d’un établissement" if row.centre == reading.record else "Rattachement à un 3C"
@@ -45,12 +56,19 @@ class DeclaredActivities(Involvement[DeclaredActivity]):
 
     code = "declared_activity"
     label = "Activité déclarée"
+    noun = "une activité déclarée"
     model = DeclaredActivity
     permissions = ("care.view_declaredactivity",)
     topic = Topic.CARE
     organisation = ("organisation",)
     related = ("organisation", "activity")
     unaffected_by = ALL_EVENTS
+    qualifiers = (
+        Records("activity", "Activité", "activity", lambda _: CancerActivity.objects.all()),
+        NumberRange("year", "Année", "year"),
+        NumberRange("count", "Volume", "count"),
+    )
+    applies_to_sites = False
 
     def get_current_filter(self) -> Q:
         later = DeclaredActivity.objects.filter(
@@ -77,6 +95,7 @@ class DeclaredActivities(Involvement[DeclaredActivity]):
 class DccDeployments(Involvement[DccDeployment]):
     code = "dcc_deployment"
     label = "Déploiement du DCC"
+    noun = "un déploiement du DCC"
     model = DccDeployment
     permissions = ("care.view_dccdeployment",)
     topic = Topic.CARE
@@ -84,6 +103,8 @@ class DccDeployments(Involvement[DccDeployment]):
     position = 55
     related = ("organisation",)
     unaffected_by = ALL_EVENTS
+    qualifiers = (Choices("stage", "Étape", "stage", DccDeployment.Stage.choices),)
+    applies_to_sites = False
 
     def get_current_filter(self) -> Q:
         return Q(organisation__isnull=False)

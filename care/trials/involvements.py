@@ -4,6 +4,7 @@ from django.db.models import Q, QuerySet
 from django.urls import reverse
 
 from association.involvements.events import ALL_EVENTS, EventKind
+from association.involvements.qualifiers import Choices
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from care.models import TrialSite
@@ -17,6 +18,7 @@ from cms.backoffice.display import link_to_record, status_tag
 class Trials(Involvement[TrialSite]):
     code = "trial"
     label = "Essais cliniques"
+    noun = "un essai clinique"
     model = TrialSite
     permissions = ("care.view_trial",)
     topic = Topic.CARE
@@ -30,6 +32,8 @@ class Trials(Involvement[TrialSite]):
         ]
     }
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (Choices("status", "Recrutement", "status", Recruitment.choices),)
+    applies_to_sites = False
 
     def get_current_filter(self) -> Q:
         return ~Q(status=Recruitment.CLOSED)

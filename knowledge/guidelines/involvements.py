@@ -7,15 +7,22 @@ from django.db.models import F, Q, QuerySet
 from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, DEPARTURES, Change
+from association.involvements.qualifiers import Choices, Records
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
 from association.involvements.resending import on_new_address
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.french import french_date
 from knowledge.guidelines.outcomes import KeepAuthor, PassReview, WithdrawReview
 from knowledge.guidelines.resending import ResendReviewLink
-from knowledge.models import GuidelineAuthor, GuidelineReview
+from knowledge.models import GuidelineAuthor, GuidelinePage, GuidelineReview
 
 VIEW_PERMISSIONS = ("knowledge.view_guidelinelifecycle",)
+GUIDELINE = Records(
+    "guideline",
+    "Référentiel",
+    "page",
+    lambda _: GuidelinePage.objects.filter(lifecycle__isnull=False).only("title"),
+)
 
 
 def _select_guideline(rows: QuerySet) -> QuerySet:
@@ -34,12 +41,17 @@ class GuidelinesWritten(Involvement[GuidelineAuthor]):
 
     code = "guideline_author"
     label = "Référentiels rédigés"
+    noun = "un référentiel rédigé"
     model = GuidelineAuthor
     permissions = VIEW_PERMISSIONS
     person = ("person",)
     start = "page__lifecycle__current_version__validated_on"
     outcomes = dict.fromkeys(DEPARTURES, [KeepAuthor()])
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (
+        GUIDELINE,
+        Choices("role", "Rôle", "role", GuidelineAuthor.Role.choices),
+    )
 
     def get_rows(self) -> QuerySet[GuidelineAuthor]:
         return GuidelineAuthor.objects.filter(page__lifecycle__isnull=False)
@@ -66,6 +78,7 @@ class GuidelinesWritten(Involvement[GuidelineAuthor]):
 class GuidelinesReviewed(Involvement[GuidelineReview]):
     code = "guideline_review"
     label = "Relectures de référentiels"
+    noun = "une relecture de référentiel"
     model = GuidelineReview
     permissions = VIEW_PERMISSIONS
     person = ("person",)
@@ -77,6 +90,10 @@ class GuidelinesReviewed(Involvement[GuidelineReview]):
         **on_new_address(ResendReviewLink()),
     }
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (
+        GUIDELINE,
+        Choices("answer", "Avis", "answer", GuidelineReview.Answer.choices),
+    )
 
     def get_rows(self) -> QuerySet[GuidelineReview]:
         return GuidelineReview.objects.filter(page__lifecycle__isnull=False)

@@ -7,12 +7,13 @@ from django.db.models import Count, F, Q, QuerySet
 from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
+from association.involvements.qualifiers import Choices, Records
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.resending import on_new_address
 from association.involvements.sentences import add_parties, describe_period
 from cms.backoffice.display import link_to_record, status_tag
 from cms.core.french import format_count
-from observatory.models import Answer, Difficulty, Sentinel
+from observatory.models import Answer, Cycle, Difficulty, Sentinel
 from observatory.sentinels.models import build_is_urgent
 from observatory.sentinels.outcomes import EndSentinel, KeepSentinel, PassSentinel, TransferSentinel
 from observatory.sentinels.resending import ResendSurvey
@@ -23,6 +24,7 @@ from observatory.tones import get_severity_tone
 class Sentinels(Involvement[Sentinel]):
     code = "sentinel"
     label = "Sentinelles"
+    noun = "un rôle de sentinelle"
     model = Sentinel
     permissions = ("observatory.view_sentinel",)
     topic = Topic.ROLES
@@ -39,6 +41,8 @@ class Sentinels(Involvement[Sentinel]):
         **on_new_address(ResendSurvey()),
     }
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (Choices("role", "Rôle", "role", Sentinel.Role.choices),)
+    is_link = True
 
     def get_rows(self) -> QuerySet[Sentinel]:
         """Leave out the appointments that ended on the day they began, which were mistakes."""
@@ -56,6 +60,7 @@ class Sentinels(Involvement[Sentinel]):
 class Answers(Involvement[Answer]):
     code = "sentinel_answer"
     label = "Réponses aux enquêtes sentinelles"
+    noun = "une réponse à une enquête sentinelles"
     model = Answer
     permissions = ("observatory.view_cycle",)
     topic = Topic.CARE
@@ -64,6 +69,7 @@ class Answers(Involvement[Answer]):
     start = "answered_at"
     related = ("cycle", "organisation", "sentinel__person")
     unaffected_by = ALL_EVENTS
+    qualifiers = (Records("cycle", "Enquête", "cycle", lambda _: Cycle.objects.all()),)
 
     def get_rows(self) -> QuerySet[Answer]:
         return Answer.objects.filter(answered_at__isnull=False)
@@ -89,6 +95,7 @@ class Answers(Involvement[Answer]):
 class Difficulties(Involvement[Difficulty]):
     code = "difficulty"
     label = "Difficultés graves"
+    noun = "une difficulté signalée"
     model = Difficulty
     permissions = ("observatory.view_difficulty", "observatory.change_difficulty")
     topic = Topic.ALERTS
@@ -99,6 +106,10 @@ class Difficulties(Involvement[Difficulty]):
     related = ("answer__organisation",)
     prefetched = ("forwardings",)
     unaffected_by = ALL_EVENTS
+    qualifiers = (
+        Choices("theme", "Thème", "theme", Difficulty.Theme.choices),
+        Choices("severity", "Gravité", "severity", Difficulty.Severity.choices),
+    )
 
     def get_current_filter(self) -> Q:
         return build_is_urgent()

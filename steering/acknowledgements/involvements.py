@@ -7,11 +7,12 @@ from django.db.models.functions import Coalesce
 from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, DEPARTURES
+from association.involvements.qualifiers import Case, Cases, Records
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
 from association.involvements.resending import on_new_address
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.french import french_date
-from steering.acknowledgements.models import Acknowledgement
+from steering.acknowledgements.models import Acknowledgement, AcknowledgementRound
 from steering.acknowledgements.outcomes import WithdrawAcknowledgement
 from steering.acknowledgements.resending import ResendReadingRequest
 
@@ -20,6 +21,7 @@ from steering.acknowledgements.resending import ResendReadingRequest
 class Acknowledgements(Involvement[Acknowledgement]):
     code = "acknowledgement"
     label = "Prises de connaissance"
+    noun = "une demande de prise de connaissance"
     model = Acknowledgement
     permissions = ("steering.view_acknowledgementround",)
     person = ("person", "account__person")
@@ -31,6 +33,21 @@ class Acknowledgements(Involvement[Acknowledgement]):
         **on_new_address(ResendReadingRequest()),
     }
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (
+        Records(
+            "round",
+            "Texte",
+            "round",
+            lambda _: AcknowledgementRound.objects.select_related("version__page", "founding_text").defer(
+                "version__content", "version__page__body"
+            ),
+        ),
+        Cases(
+            "answer",
+            "Réponse",
+            {"read": Case("Lu", Q(read_on__isnull=False)), "unread": Case("Non lu", Q(read_on=None))},
+        ),
+    )
 
     def get_rows(self) -> QuerySet[Acknowledgement]:
         return Acknowledgement.objects.annotate(dated_on=Coalesce("read_on", "round__opened_on"))

@@ -2,10 +2,12 @@
 
 from collections.abc import Sequence
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils.html import format_html
 
+from association.involvements.asking import Asking, Period
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
+from association.involvements.qualifiers import Choices
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
 from association.involvements.sentences import add_parties, describe_period
 from cms.backoffice.display import link_to_record, status_tag
@@ -31,6 +33,7 @@ CONTACT_OUTCOMES = (PassContact("person", permission=CHANGE_PERMISSION), VacateC
 class Agreements(Involvement[Agreement]):
     code = "agreement"
     label = "Conventions"
+    noun = "une convention"
     model = Agreement
     permissions = ("steering.view_agreement",)
     person = ("person",)
@@ -50,11 +53,22 @@ class Agreements(Involvement[Agreement]):
         ],
     }
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (Choices("kind", "Type", "kind", Agreement.Kind.choices),)
 
     def get_current_filter(self) -> Q:
         """Match the agreements that are not over, and those that lapsed with no decision about renewal."""
         is_undecided = Q(not_renewed=False, renewal=None)
         return Q(last_on=None) | Q(last_on__gte=today()) | is_undecided
+
+    def filter_by_period(
+        self, rows: QuerySet[Agreement], period: Period, asking: Asking
+    ) -> QuerySet[Agreement]:
+        """Filter to the agreements in force. One that lapsed is not, although its record still shows it."""
+        first_day, last_day = period.get_bounds(asking.day)
+        rows = rows.filter(start_on__lte=last_day)
+        if first_day is None:
+            return rows
+        return rows.filter(Q(last_on=None) | Q(last_on__gte=first_day) | Q(renews_tacitly=True))
 
     def describe(self, row: Agreement, reading: Reading) -> Sentence:
         is_appointment = row.kind == Agreement.Kind.APPOINTMENT

@@ -7,13 +7,15 @@ from django.db.models import Case, OuterRef, Q, QuerySet, Subquery, When
 from django.db.models.functions import Coalesce
 from django.utils.html import format_html
 
+from association.involvements.asking import Asking, Period
 from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
 from association.involvements.outcomes import PassField
+from association.involvements.qualifiers import Records
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
 from association.involvements.sentences import add_parties, shorten
 from association.people.task_outcomes import PassTask
 from cms.backoffice.display import Tone, link_to_record, status_tag
-from cms.core.dated import today
+from cms.core.dated import ends_after_q, today
 from cms.core.french import french_date
 from steering.projects.models import Partner, Phase, Project, Step
 from steering.projects.outcomes import KeepPartner, TransferPartner
@@ -52,6 +54,11 @@ class ProjectInvolvement(Involvement):
     def get_current_filter(self) -> Q:
         return Q(ended_on__isnull=True)
 
+    def filter_by_period(self, rows: QuerySet, period: Period, asking: Asking) -> QuerySet:
+        first_day, last_day = period.get_bounds(asking.day)
+        rows = rows.filter(Q(begun_on__lte=last_day) | Q(begun_on__isnull=True))
+        return rows.filter(ends_after_q(first_day, "ended_on")) if first_day else rows
+
     def prepare(self, rows: QuerySet, reading: Reading) -> QuerySet:
         phase = Subquery(_get_reached_phases(self.project).values("name")[:1])
         return super().prepare(rows, reading).annotate(phase=phase)
@@ -71,11 +78,13 @@ def _name_project(project: Project) -> str:
 class ProjectsLed(ProjectInvolvement):
     code = "project"
     label = "Projets conduits"
+    noun = "un projet conduit"
     model = Project
     person = ("lead",)
     project = "pk"
     outcomes = dict.fromkeys(DEPARTURES, [PassField("lead", permission=CHANGE_PERMISSION)])
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (Records("project", "Projet", "pk", lambda _: Project.objects.all()),)
 
     def describe(self, row: Project, reading: Reading) -> Sentence:
         return Sentence(format_html("{} : responsable", _name_project(row)), status=_format_phase(row.phase))
@@ -85,6 +94,7 @@ class ProjectsLed(ProjectInvolvement):
 class Partnerships(ProjectInvolvement):
     code = "project_partner"
     label = "Projets en partenariat"
+    noun = "un projet en partenariat"
     model = Partner
     organisation = ("organisation",)
     project = "project"
@@ -93,6 +103,7 @@ class Partnerships(ProjectInvolvement):
         EventKind.ABSORPTION: [TransferPartner("organisation", permission=CHANGE_PERMISSION), KeepPartner()]
     }
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (Records("project", "Projet", "project", lambda _: Project.objects.all()),)
 
     def describe(self, row: Any, reading: Reading) -> Sentence:
         text: str = format_html("{} : partenaire", _name_project(row.project))
@@ -107,6 +118,7 @@ class Steps(Involvement[Step]):
 
     code = "project_step"
     label = "Relectures et tâches de projets"
+    noun = "une tâche de projet"
     model = Step
     permissions = VIEW_PERMISSIONS
     person = ("responsible",)
@@ -116,6 +128,7 @@ class Steps(Involvement[Step]):
     related = ("project",)
     outcomes = dict.fromkeys(DEPARTURES, [PassTask(permission=CHANGE_PERMISSION)])
     unaffected_by = ALL_EVENTS.difference(outcomes)
+    qualifiers = (Records("project", "Projet", "project", lambda _: Project.objects.all()),)
 
     def get_rows(self) -> QuerySet[Step]:
         return Step.objects.annotate(closed_on=Coalesce("done_on", _get_end("project")))
