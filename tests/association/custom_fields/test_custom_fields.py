@@ -20,14 +20,15 @@ from association.people.personal_data import anonymise_person
 from association.privacy.services.erasure import erase_person
 from association.privacy.services.export import as_json
 from association.privacy.services.subjects import build_subject
+from association.questions.question import Condition, Group, dump_question
 from cms.backoffice.models import SavedList
 from cms.backoffice.roles import Role
+from cms.backoffice.saved_lists import uses as list_uses
 from cms.core.models import AuditEntry
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
 from cms.imports.undo import undo
 from newsletter.audiences.criteria import build_segment_filter, get_criteria_labels, get_criteria_values
-from newsletter.audiences.models import Segment
 from newsletter.audiences.services.recipients import format_conditions, format_footer_reason
 from tests import factories
 from tests.cms.imports.helpers import upload
@@ -235,17 +236,16 @@ def test_values_are_in_personal_data_and_erased(keys, hospital):
     assert Person.objects.get(pk=retained.pk).custom_values == {}
 
 
-def save_view(name, **parameters):
-    SavedList.objects.create(
-        user=factories.UserFactory(), list_name="organisation", name=name, parameters=parameters
-    )
+def save_list(name, code, *values):
+    question = dump_question(Group([Condition(code, {code: values})]))
+    SavedList.objects.create(list_name="organisation", name=name, parameters={"question": [question]})
 
 
-def test_deletion_page_names_the_views_and_segments_that_use_the_field(admin_client, keys):
-    save_view("Pilotes", tags=[keys.tag])
-    save_view("Grands", **{f"{keys.number}_min": ["400"]})
-    save_view("Voisins", **{f"{keys.number}0": ["1"]})
-    Segment.objects.create(name="Nordistes", lines=[{"join": "and", "is": keys.choice, "of": ["N"]}])
+def test_deletion_page_names_the_saved_lists_that_use_the_field(admin_client, keys):
+    save_list("Pilotes", "tag", keys.tag)
+    save_list("Grands", keys.number, "400", "")
+    save_list("Voisins", f"{keys.number}0", "1")
+    save_list("Nordistes", keys.choice, "N")
     names = {"Pilote": "Pilotes", "Lits": "Grands", "GHT": "Nordistes", "Visite": None}
     for label, expected in names.items():
         url = reverse("customfield:supprimer", args=[CustomField.objects.get(label=label).pk])
@@ -254,11 +254,15 @@ def test_deletion_page_names_the_views_and_segments_that_use_the_field(admin_cli
         assert named == ([expected] if expected else []), label
 
 
-def test_removing_a_choice_is_refused_for_a_segment_and_confirmed_for_a_saved_view(admin_client, keys):
+def test_removing_a_choice_is_refused_for_a_list_in_use_and_confirmed_for_another(
+    admin_client, keys, monkeypatch
+):
     field = CustomField.objects.get(label="GHT")
     url = reverse("customfield:edit", args=[field.pk])
-    Segment.objects.create(name="Nordistes", lines=[{"join": "and", "is": keys.choice, "of": ["N"]}])
-    save_view("Sudistes", **{keys.choice: ["S"]})
+    save_list("Nordistes", keys.choice, "N")
+    save_list("Sudistes", keys.choice, "S")
+    uses_by_name = {"Nordistes": [list_uses.ListUse("un envoi", "")]}
+    monkeypatch.setattr(list_uses, "_finders", [lambda saved: uses_by_name.get(saved.name, [])])
     assert "Nordistes" in admin_client.post(url, {"label": "GHT", "choices": "Sud"}).text
     warning = admin_client.post(url, {"label": "GHT", "choices": "Nord"})
     assert "Sudistes" in warning.text
