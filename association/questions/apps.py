@@ -5,3 +5,6 @@ class QuestionsConfig(AppConfig):
     name = "association.questions"
     label = "questions"
     verbose_name = "Questions"
+
+    def ready(self) -> None:
+        from association.questions import checks as checks  # The import registers the system check.

@@ -1,8 +1,9 @@
-"""Tests that a record shows a role nothing that the role's own screens refuse, for every declared kind."""
+"""Tests that neither a record nor a condition tells a role what its own screens refuse, for every kind."""
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from contextlib import contextmanager
+from datetime import date
 from functools import cache
 from html import unescape
 from operator import attrgetter
@@ -10,14 +11,19 @@ from urllib.parse import urlsplit
 
 import pytest
 from django.db import connection
+from django.db.models import Q
 from django.template.response import SimpleTemplateResponse
 from django.test.utils import CaptureQueriesContext
 
+from association.involvements.asking import EVER, NOW, Asking, Period
+from association.involvements.qualifiers import DateRange, NumberRange, Selection
 from association.involvements.registry import Reading, Topic, get_all_involvements
 from association.involvements.story import Story
 from association.organisations.models import Organisation
 from association.people.models import Person, PersonEmail
 from association.people.services.staff import grant_role
+from association.questions.answers import Answerer
+from association.questions.question import Condition, Group
 from cms.backoffice.csp import current_request
 from cms.backoffice.roles import Role
 from tests.factories import UserFactory
@@ -287,3 +293,133 @@ def test_every_kind_shows_a_role_only_rows_and_links_that_it_opens_and_no_secret
     unread = set(get_all_involvements()) - {kind for kind, _ in counted}
     faults |= {("nobody", "no row in sample_data/involvements.py", kind.code) for kind in unread}
     assert not faults, "\n".join(map(str, sorted(faults)))
+
+
+UNTIL_THE_END = Period(last_day=date(2099, 12, 31))
+#: Where a condition finds more than a record shows: (code, list, role), or None for every role.
+WIDER_CONDITIONS = {
+    # Whoever sends newsletters may address the holders of a seat.
+    ("seat", Person, Role.NEWSLETTER_MANAGER),
+    # A person's record tells attendance among the registrations. See tests/training/test_conditions.py.
+    ("training", Person, None),
+}
+
+
+class Questioner:
+    """A member of staff who asks one list about each kind, and compares with what its records show."""
+
+    def __init__(self, model, role, user, kinds_by_record):
+        self.model = model
+        self.role = role
+        self.user = user
+        self.answerer = Answerer(Asking(model, user))
+        self.records = model.objects.in_bulk()
+        self.kinds_by_record = kinds_by_record
+        self.reading = Reading(self.records[min(self.records)], user)
+        self.askable = {criterion.code: criterion for criterion in self.answerer.criteria}
+        self.readings = {record: Reading(record, user) for record in self.records.values()}
+
+    def ask(self, *conditions):
+        condition = self.answerer.build_filter(Group(conditions, is_any=True))
+        return {
+            self.records[key] for key in self.model.objects.filter(condition).values_list("pk", flat=True)
+        }
+
+    def ask_for_any_row(self, code):
+        """Return the records that have a row of a criterion, at any date and whatever the defaults."""
+        criterion = self.askable.get(code)
+        if criterion is None:
+            return set()
+        values = {each.code: self.get_values(each) for each in criterion.qualifiers if each.default}
+        periods = [EVER, UNTIL_THE_END] if criterion.is_dated else [EVER]
+        return self.ask(*(Condition(code, values, period) for period in periods))
+
+    def get_values(self, qualifier):
+        if isinstance(qualifier, Selection):
+            return [value for value, _ in qualifier.get_choices(self.answerer.asking)]
+        if isinstance(qualifier, DateRange):
+            return ["2000-01-01", "2099-12-31"]
+        return ["0", "100"] if isinstance(qualifier, NumberRange) else ["1"]
+
+    def read(self, kind, records, only_told=False):
+        """Return those of some records that have a row of a kind which the user may read.
+
+        Args:
+            only_told: Leave out the rows that have no date and are over, which no record tells.
+        """
+        if not (records and kind.get_paths(self.reading)):
+            return set()
+        readings = [self.readings[record] for record in records if kind.is_readable(self.readings[record])]
+        if not readings:
+            return set()
+        rows = kind.filter_readable(kind.get_rows(), self.user)
+        is_told = (only_told and not kind.start and kind.get_current_filter()) or Q()
+        return {
+            each.record for each in readings if kind.filter_by_record(rows, each).filter(is_told).exists()
+        }
+
+    def find_missed(self, kind, found):
+        """Return the records that tell a row of a kind, and that a condition has not found."""
+        candidates = {record for record in self.readings if kind.code in self.kinds_by_record.get(record, ())}
+        return self.read(kind, candidates - found, only_told=True)
+
+    def find_revealed(self, kind, found):
+        """Return the records that the condition of a kind has found, and whose row the user may not read."""
+        if any((kind.code, self.model, role) in WIDER_CONDITIONS for role in (self.role, None)):
+            return set()
+        for each in (kind, *(repeat for repeat in get_all_involvements() if repeat.asked_as == kind.code)):
+            found = found - self.read(each, found)
+        return found
+
+    def try_every_form(self, kind, tried):
+        """Ask a condition with each period, each qualifier and its link, unless a colleague has."""
+        offered = {
+            each.code: self.get_values(each)
+            for each in kind.qualifiers
+            if each.is_askable(self.answerer.asking)
+        }
+        values = {code: texts for code, texts in offered.items() if texts}
+        if (key := (kind.code, self.model, str(values))) in tried:
+            return
+        tried.add(key)
+        conditions = [Condition(kind.code, {code: texts}) for code, texts in values.items()]
+        if kind.can_be_current:
+            conditions.append(Condition(kind.code, values, NOW))
+        if kind.is_dated:
+            conditions.append(Condition(kind.code, values, Period(months=12), is_negated=True))
+        if kind.is_link and self.role == Role.NETWORK_ADMINISTRATOR:
+            conditions.append(Condition(kind.code, linked=Group([Condition(kind.code)])))
+        if conditions:
+            self.ask(*conditions)
+
+    def find_faults(self, tried):
+        find = cache(self.ask_for_any_row)
+        for kind in get_all_involvements():
+            is_condition = kind.is_condition(self.answerer.asking)
+            if not (is_condition or kind.get_paths(self.reading)):
+                continue
+            found = find(kind.asked_as or kind.code)
+            if missed := self.find_missed(kind, found):
+                yield kind.code, f"misses {missed}"
+            if is_condition and kind.code in self.askable:
+                self.try_every_form(kind, tried)
+                if revealed := self.find_revealed(kind, found):
+                    yield kind.code, f"reveals {revealed}"
+                if not kind.noun:
+                    yield kind.code, "has no noun"
+        labels = Counter(criterion.label for criterion in self.askable.values())
+        yield from ((label, "is the label of two conditions") for label, count in labels.items() if count > 1)
+
+
+@pytest.mark.both_databases
+def test_every_condition_finds_exactly_the_records_that_show_a_row_to_the_role(
+    kinds_by_record, create_staff_user
+):
+    roles_by_fault = defaultdict(list)
+    tried = set()
+    for role in sorted(Role, key=lambda role: role != Role.NETWORK_ADMINISTRATOR):
+        user = create_staff_user(role)
+        for model in RECORD_SCREENS:
+            for code, fault in Questioner(model, role, user, kinds_by_record).find_faults(tried):
+                roles_by_fault[f"{code} on {model.__name__} {fault}"].append(role.value)
+    assert not roles_by_fault, "\n".join(f"{fault}: {roles}" for fault, roles in roles_by_fault.items())

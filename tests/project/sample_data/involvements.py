@@ -28,6 +28,7 @@ from training.billing.models import InvoicedSeat
 from training.catalogue.models import Course, TrainingProvider
 from training.charter.models import Funder
 from training.quality.models import PartnerOpinion
+from training.registration.models import Registration
 
 
 def populate():
@@ -87,8 +88,9 @@ def create_training_rows(person, hospital):
         course.team.create(trainer=Course.objects.earliest("pk").team.first().trainer)
         past, coming = (training_factories.create_session(course, days=days) for days in (-5, 30))
         create_registration(coming, person=person, organisation=hospital)
-        seat = create_registration(past, "attended", person=person, organisation=hospital)
-        seat.marks.create(slot=past.slots.first(), present=True)
+        create_registration(past, "attended", person=person, organisation=hospital)
+    for seat in Registration.objects.filter(state="attended", marks=None):
+        seat.marks.create(slot=seat.session.slots.first(), present=True)
     TrainingProvider.objects.update(organisation=hospital)
     Funder.objects.update(siren=hospital.siret[:9])
     InvoicedSeat.objects.update(employer=hospital)
