@@ -166,6 +166,8 @@ VALUES = (
         ("/admin/bulk/", "action"): lambda: "publish",
         ("/admin/tag-autocomplete/", "app_name"): lambda: "taggit",
         ("/admin/tag-autocomplete/", "model_name"): lambda: "tag",
+        ("/admin/listes/", "list_name"): lambda: "person",
+        ("/admin/listes/", "pk"): lambda: get_first_pk("backoffice.SavedList"),
         ("/admin/collections/", "pk"): lambda: Collection.objects.get(name="Réservé").pk,
         ("/admin/workflows/", "pk"): lambda: get_first_pk(Workflow),
         ("/admin/workflows/tasks/", "pk"): lambda: get_first_pk(GroupApprovalTask),
