@@ -96,9 +96,10 @@ def test_count_gives_the_names_of_each_value_today_and_a_year_earlier(network, a
 def test_each_figure_of_each_dimension_opens_its_names(network, admin_user, model):
     name = model._meta.model_name
     tags = [
-        CustomField.objects.create(label=label, kind="tag", target=name) for label in ("Relais", "Pilote")
+        CustomField.objects.create(label=label, kind="tag", target=model._meta.label_lower)
+        for label in ("Relais", "Pilote")
     ]
-    flag = CustomField.objects.create(label="Bénévole", kind="yes_no", target=name)
+    flag = CustomField.objects.create(label="Bénévole", kind="yes_no", target=model._meta.label_lower)
     first, second, *_ = model.objects.order_by("pk")
     model.objects.filter(pk=first.pk).update(custom_values={tag.key: "yes" for tag in tags})
     model.objects.filter(pk=second.pk).update(custom_values={flag.key: flag.options[0][0]})
