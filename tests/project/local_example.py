@@ -12,12 +12,14 @@ from django.urls import reverse
 from loans.models import EquipmentPage, Loan, LoanTermsPage
 from pypdf import PdfReader
 
+from association.involvements.asking import NOW
 from association.merging.services.merging import merge
 from association.people.models import Person
 from association.people.services.staff import grant_role
 from association.privacy.services.erasure import erase_person
 from association.privacy.services.export import as_json
 from association.privacy.services.subjects import build_subject
+from association.questions.question import QUESTION_PARAM, Condition, Group, dump_question
 from cms.backoffice.roles import Role, sync_roles
 from cms.documents import pdf
 from cms.mail.services import render_email
@@ -80,6 +82,9 @@ def check_record() -> None:
         response = client.get(person.get_backoffice_url())
         assert response.status_code == 200
         assert ("Borne" in response.text) == is_allowed
+        has_loan = dump_question(Group([Condition("loan", period=NOW)]))
+        answer = client.get(reverse("person:index"), {QUESTION_PARAM: has_loan})
+        assert (person.get_backoffice_url() in answer.text) == is_allowed
     loan.delete()
 
 

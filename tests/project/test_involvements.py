@@ -372,25 +372,19 @@ class Questioner:
         return found
 
     def try_every_form(self, kind, tried):
-        """Ask a condition with each period, each qualifier and its link, unless a colleague has."""
-        offered = {
-            each.code: self.get_values(each)
-            for each in kind.qualifiers
-            if each.is_askable(self.answerer.asking)
-        }
-        values = {code: texts for code, texts in offered.items() if texts}
-        if (key := (kind.code, self.model, str(values))) in tried:
+        """Ask a condition with all its qualifiers, for each period, unless a colleague was offered the same."""
+        qualifiers = [each for each in kind.qualifiers if each.is_askable(self.answerer.asking)]
+        values = {each.code: texts for each in qualifiers if (texts := self.get_values(each))}
+        if (key := (kind.code, self.model, *values)) in tried:
             return
         tried.add(key)
-        conditions = [Condition(kind.code, {code: texts}) for code, texts in values.items()]
+        is_linked = kind.is_link and self.role == Role.NETWORK_ADMINISTRATOR
+        conditions = [Condition(kind.code, values, linked=Group() if is_linked else None)]
         if kind.can_be_current:
             conditions.append(Condition(kind.code, values, NOW))
         if kind.is_dated:
             conditions.append(Condition(kind.code, values, Period(months=12), is_negated=True))
-        if kind.is_link and self.role == Role.NETWORK_ADMINISTRATOR:
-            conditions.append(Condition(kind.code, linked=Group([Condition(kind.code)])))
-        if conditions:
-            self.ask(*conditions)
+        self.ask(*conditions)
 
     def find_faults(self, tried):
         find = cache(self.ask_for_any_row)
