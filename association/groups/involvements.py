@@ -303,9 +303,9 @@ class GroupInvitations(Involvement[Invitee]):
     label = "Invitations aux réunions de groupes"
     noun = "une invitation à une prochaine réunion de groupe"
     qualifiers = (
-        build_group_qualifier("meeting__group"),
         build_meeting_qualifier(*COMING_STATES),
         ANSWER,
+        build_group_qualifier("meeting__group"),
     )
     model = Invitee
     permissions = MEETING_DETAILS_PERMISSIONS

@@ -372,7 +372,7 @@ class Questioner:
         return found
 
     def try_every_form(self, kind, tried):
-        """Ask a condition with all its qualifiers, for each period, unless a colleague was offered the same."""
+        """Ask a condition with all its qualifiers, for each period, unless a colleague has done so."""
         qualifiers = [each for each in kind.qualifiers if each.is_askable(self.answerer.asking)]
         values = {each.code: texts for each in qualifiers if (texts := self.get_values(each))}
         if (key := (kind.code, self.model, *values)) in tried:

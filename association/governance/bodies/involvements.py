@@ -49,9 +49,9 @@ class Mandates(Involvement[Mandate]):
     noun = "un siège dans une instance"
     qualifiers = (
         build_body_qualifier("seat__body", offered=~Q(kind=Body.Kind.ASSEMBLY)),
+        TermEndRange("ends", "Fin ou renouvellement du mandat", "day_after_last", permission=VIEW_MANDATES),
         Choices("kind", "Qualité", "kind", Mandate.Kind.choices, permission=VIEW_MANDATES),
         Choices("office", "Fonction", "seat__office", Seat.Office.choices, permission=VIEW_MANDATES),
-        TermEndRange("ends", "Fin ou renouvellement du mandat", "day_after_last", permission=VIEW_MANDATES),
     )
     is_link = True
     model = Mandate

@@ -88,11 +88,11 @@ class Sittings(Involvement[Participant]):
     label = "Séances des instances"
     noun = "une participation à une séance"
     qualifiers = (
-        build_body_qualifier("meeting__body"),
         build_meeting_qualifier(
             "meeting", Q(state__in=Meeting.State.held(), is_consultation=False, is_recorded_afterwards=False)
         ),
         ATTENDANCE,
+        build_body_qualifier("meeting__body"),
     )
     model = Participant
     #: Whoever reads the mandates may know whether a member attended, but not who came for it.
@@ -253,9 +253,9 @@ class Convocations(Involvement[Participant]):
     label = "Séances à venir"
     noun = "une convocation à une prochaine séance"
     qualifiers = (
-        build_body_qualifier("meeting__body"),
         build_meeting_qualifier("meeting", Q(state__in=COMING_STATES, is_consultation=False)),
         ANSWER,
+        build_body_qualifier("meeting__body"),
     )
     model = Participant
     permissions = (VIEW_MEETINGS,)

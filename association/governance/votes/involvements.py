@@ -111,11 +111,11 @@ class Consultations(Involvement[Participant]):
     label = "Consultations écrites"
     noun = "une consultation écrite"
     qualifiers = (
-        build_body_qualifier("meeting__body"),
         build_meeting_qualifier(
             "meeting", Q(is_consultation=True, convened_at__isnull=False), "Consultation"
         ),
         build_yes_no("voted", "Participation", HAS_VOTED, "Vote reçu", "Sans vote"),
+        build_body_qualifier("meeting__body"),
     )
     model = Participant
     permissions = (VIEW_MEETINGS,)
