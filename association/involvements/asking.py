@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.french import french_date
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -64,11 +65,19 @@ class Period:
     last_day: date | None = None
 
     def get_bounds(self, day: date) -> tuple[date | None, date]:
-        """Return the first day, if there is one, and the last day, for a question that is asked on `day`."""
+        """Return the first day, if there is one, and the last day, for a question that is asked on `day`.
+
+        Raises:
+            QuestionError: The period has no last day, and begins after `day`.
+        """
         if self.is_now:
             return day, day
         if self.months:
             return day - relativedelta(months=self.months), day
+        if self.first_day and not self.last_day and self.first_day > day:
+            raise QuestionError(
+                f"Une période commence après le {french_date(day)} : indiquez son dernier jour."
+            )
         return self.first_day, self.last_day or day
 
 

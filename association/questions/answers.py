@@ -9,7 +9,9 @@ from itertools import batched
 from typing import Any
 
 from django.apps import apps
-from django.db.models import Q, QuerySet
+from django.db.models import BigIntegerField, Q, QuerySet
+from django.db.models.functions import Coalesce
+from django.db.models.lookups import In
 
 from association.involvements.asking import EVER, ORGANISATION, PERSON, Asking, Link, QuestionError
 from association.involvements.criterion import Criterion
@@ -86,11 +88,14 @@ class Answerer:
         if self.asking.is_person:
             return has_row
         organisations: Any = self.asking.model._default_manager.order_by()
+        goes_to_sites = criterion.applies_to_sites and self.asking.is_workplace
+        if criterion.includes_sites and goes_to_sites:
+            entity = Coalesce("parent", "pk", output_field=BigIntegerField())
+            return Q(In(entity, organisations.filter(has_row).values(entity=entity)))
         if criterion.includes_sites:
-            has_row |= Q(pk__in=organisations.filter(has_row, parent__isnull=False).values("parent"))
-        if criterion.applies_to_sites and self.asking.is_workplace:
-            entities = organisations.filter(has_row).values("pk")
-            has_row |= Q(pk__in=organisations.filter(parent__in=entities).values("pk"))
+            return has_row | Q(pk__in=organisations.filter(has_row, parent__isnull=False).values("parent"))
+        if goes_to_sites:
+            return has_row | Q(parent__in=organisations.filter(has_row).values("pk"))
         return has_row
 
     def get_qualifier(self, criterion: Criterion, code: str) -> Qualifier:

@@ -27,6 +27,8 @@ QUESTION_PARAM = "question"
 MAX_CONDITIONS = 20
 MAX_MONTHS = 600
 MAX_DEPTH = 6
+#: The SQL of a link repeats the conditions within it, so its size is exponential in their nesting.
+MAX_NESTED_LINKS = 2
 CONDITION_KEYS = frozenset({"is", "not", "where", "now", "months", "from", "to", "that"})
 UNREADABLE = "Cette question est illisible : son adresse est peut-être incomplète."
 
@@ -102,13 +104,22 @@ def load_question(text: str) -> Group:
 
 
 def check_size(question: Group) -> None:
-    """Raise QuestionError past MAX_CONDITIONS conditions. A link counts as its parts."""
+    """Raise QuestionError past MAX_CONDITIONS, where a link counts as its parts, or past MAX_NESTED_LINKS."""
     count = len([part for part in question.iter_conditions() if not (part.linked and part.linked.parts)])
     if count > MAX_CONDITIONS:
         raise QuestionError(
             f"Une question a {MAX_CONDITIONS} conditions au plus, et celle-ci en a {count}. "
             "Cochez plusieurs valeurs dans une même condition, ou faites deux listes."
         )
+    if _count_nested_links(question) > MAX_NESTED_LINKS:
+        raise QuestionError(
+            f"Une question passe au plus {MAX_NESTED_LINKS} fois de suite entre personnes et organisations."
+        )
+
+
+def _count_nested_links(question: Group) -> int:
+    links = [condition.linked for condition in question.iter_conditions() if condition.linked]
+    return max((1 + _count_nested_links(linked) for linked in links), default=0)
 
 
 def _load_group(data: Any, depth: int) -> Group:
