@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any
 
@@ -251,6 +251,15 @@ class DateRange(Range):
 
     def move_back(self, values: Sequence[str], years: int) -> Sequence[str]:
         return [str(day - relativedelta(years=years)) if day else "" for day in self.parse(values)]
+
+
+@dataclass(frozen=True)
+class LastDayRange(DateRange):
+    """The last day of a period, whose `path` is its exclusive end."""
+
+    def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
+        ends = (day and day + timedelta(days=1) for day in self.parse(values))
+        return rows.filter(build_days_filter(rows, self.path, *ends))
 
 
 def describe_days(first_day: date | None, last_day: date | None) -> str:

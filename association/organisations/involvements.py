@@ -1,17 +1,22 @@
 """What the record of an organisation tells of its contacts, sites, licences and partnerships."""
 
 from collections.abc import Sequence
+from typing import Any
 
+from django.apps import apps
 from django.db.models import F, Model, Q, QuerySet
 from django.db.models.functions import Lower
 from django.db.models.lookups import In
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.involvements.asking import Asking, Link, Period
 from association.involvements.changes import Changes
 from association.involvements.events import ORGANISATION_EVENTS, PERSON_EVENTS, Change, EventKind
+from association.involvements.qualifiers import Cases, Choices, LastDayRange, Records, Text
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties, describe_period, join_parts
+from association.organisations.criteria import STATES, build_department_qualifier
 from association.organisations.models import (
     CancerActivity,
     Organisation,
@@ -40,6 +45,25 @@ def format_activity(activity: CancerActivity) -> str:
     return f"{activity.parent.label} : {activity.label}" if activity.parent else activity.label
 
 
+class Activities(Records):
+    """The activities of licences. One includes its mentions and their practices."""
+
+    def get_choices(self, asking: Asking) -> list[tuple[str, str]]:
+        return [(str(activity.pk), format_activity(activity)) for activity in self.get_records(asking)]
+
+    def get_labels(self, values: Sequence[str], asking: Asking) -> dict[str, str]:
+        return dict(self.get_choices(asking))
+
+    def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
+        is_chosen = Q(pk__in=values) | Q(parent__in=values) | Q(parent__parent__in=values)
+        return rows.filter(activity__in=CancerActivity.objects.filter(is_chosen))
+
+
+def get_activities(asking: Asking) -> QuerySet[CancerActivity]:
+    """Return the activities, those of the present regulations first."""
+    return CancerActivity.objects.select_related("parent").order_by("-regime", "order")
+
+
 @register
 class Contacts(Involvement[OrganisationContact]):
     code = "contact"
@@ -49,6 +73,12 @@ class Contacts(Involvement[OrganisationContact]):
     topic = Topic.ROLES
     organisation = ("organisation",)
     includes_sites = False
+    noun = "un contact"
+    can_be_current = False
+    qualifiers = (
+        Choices("role", "Rôle", "role", OrganisationContact.Role.choices),
+        Text("label", "Service ou fonction", "label"),
+    )
     line = Line.CALL
     position = 20
     #: Those of a former member still receive its invoices. Its page closes by itself.
@@ -91,6 +121,12 @@ class Sites(Involvement[Organisation]):
     topic = Topic.CARE
     organisation = ("parent",)
     includes_sites = False
+    noun = "un site"
+    can_be_current = False
+    qualifiers = (
+        build_department_qualifier("Département", "department"),
+        Cases("state", "Situation", STATES),
+    )
     position = 10
     outcomes = {EventKind.ABSORPTION: (AttachSite(), KeepSite())}
     unaffected_by = ORGANISATION_EVENTS - outcomes.keys()
@@ -122,6 +158,7 @@ class Switchboard(Involvement[Organisation]):
     model = Organisation
     permissions = ORGANISATION_READERS
     organisation = ("pk",)
+    asked_as = "phone"
     includes_sites = False
     line = Line.CALL
     position = 30
@@ -147,6 +184,12 @@ class BorneAddresses[Row: Model](Involvement[Row]):
 
     person = ("email",)
 
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        """Return the addresses that a row bears, rather than the rows: several people may share one."""
+        borne = self.filter_readable(self.get_rows(), asking.user).order_by().values(borne=Lower("email"))
+        addresses = apps.get_model("people.PersonEmail").objects.trusted()
+        return [Link(addresses.filter(address__in=borne), "person")]
+
     def filter_by_record(self, rows: QuerySet[Row], reading: Reading) -> QuerySet[Row]:
         addresses = reading.record.emails.trusted().values("address")
         return rows.filter(In(Lower("email"), addresses))
@@ -159,6 +202,7 @@ class BorneAddresses[Row: Model](Involvement[Row]):
 class ContactAddresses(BorneAddresses[OrganisationContact]):
     code = "contact_address"
     label = "Contacts à son adresse"
+    noun = "une adresse qui est celle d’un contact d’organisation"
     model = OrganisationContact
     permissions = ORGANISATION_READERS
     topic = Topic.ROLES
@@ -176,6 +220,7 @@ class ContactAddresses(BorneAddresses[OrganisationContact]):
 class GeneralAddresses(BorneAddresses[Organisation]):
     code = "general_address"
     label = "Organisations à son adresse"
+    noun = "une adresse qui est l’adresse générale d’une organisation"
     model = Organisation
     permissions = ORGANISATION_READERS
     topic = Topic.ROLES
@@ -198,6 +243,13 @@ class Licences(Involvement[TreatmentLicence]):
     start = "start_on"
     end = "end_on"
     position = 20
+    noun = "une autorisation en cancérologie"
+    #: It is granted to one site.
+    applies_to_sites = False
+    qualifiers = (
+        Activities("activity", "Activité", "activity", get_activities),
+        LastDayRange("last_day", "Dernier jour", "end_on"),
+    )
     related = ("activity__parent", "organisation")
     outcomes = {EventKind.ABSORPTION: (KeepLicence("Reste à son nom, jusqu’à ce que FINESS la transfère"),)}
     unaffected_by = ORGANISATION_EVENTS - outcomes.keys()
@@ -228,6 +280,11 @@ class Partnerships(Involvement[Partnership]):
     start = "start_on"
     end = "end_on"
     position = 80
+    noun = "un partenariat"
+    qualifiers = (
+        Choices("kind", "Nature", "kind", Partnership.Kind.choices),
+        Text("subject", "Objet", "subject"),
+    )
     related = ("organisation",)
     outcomes = {EventKind.ABSORPTION: (EndPartnership(), PassPartnership())}
     unaffected_by = ORGANISATION_EVENTS - outcomes.keys()

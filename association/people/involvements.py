@@ -1,23 +1,25 @@
 """What a record tells of posts, and of a person's addresses, consents, declarations and public profile."""
 
 from collections.abc import Sequence
+from datetime import date
 from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
-from association.involvements.asking import ORGANISATION
+from association.involvements.asking import ORGANISATION, Asking, Link, Period, build_days_filter
 from association.involvements.changes import Changes
 from association.involvements.columns import Number
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
 from association.involvements.outcomes import Follow
-from association.involvements.qualifiers import Text
+from association.involvements.qualifiers import Case, Cases, Choices, LastDayRange, Text
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties, describe_period, join_parts
 from association.people.models import (
     Affiliation,
     Consent,
+    ConsentPurpose,
     InterestDeclaration,
     Person,
     PersonEmail,
@@ -26,6 +28,8 @@ from association.people.models import (
 from association.people.outcomes import EndPost, FollowFunction, LeavePost, TransferPost
 from association.people.reversals import PersonReversal
 from association.people.services.public_profiles import get_published_profiles
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from cms.backoffice.display import Tone, link, link_to_record, mailto, phone_link, status_tag
 from cms.backoffice.link_permissions import READ_PERMISSIONS
 from cms.core.dated import today
@@ -63,6 +67,7 @@ class ContactDetails(Involvement[PersonEmail]):
     model = PersonEmail
     permissions = PERSON_READERS
     person = ("person",)
+    asked_as = "email_address"
     line = Line.CALL
     position = 5
     #: A new address is the own action of its event.
@@ -99,7 +104,16 @@ class Posts(Involvement[Affiliation]):
     columns = (Number("Personnes en poste", "person", only=ORGANISATION),)
     noun = "un poste"
     is_link = True
-    qualifiers = (Text("function", "Fonction", "function"),)
+    #: A colleague at another site is not at a person's workplace.
+    applies_to_sites = False
+    qualifiers = (
+        Text("function", "Fonction", "function"),
+        Text("service", "Service", "service"),
+        Choices("practice_mode", "Mode d’exercice", "practice_mode", Affiliation.PracticeMode.choices),
+        Cases(
+            "rank", "Rang", {"main": Case("Principal", Q(main=True)), "other": Case("Autre", Q(main=False))}
+        ),
+    )
     logged_as = ("people.begin_affiliation", "people.change_affiliation", "people.end_affiliation")
     outcomes = {
         **dict.fromkeys(MOVES, (LeavePost(),)),
@@ -153,7 +167,7 @@ class Posts(Involvement[Affiliation]):
     def get_actions(self, reading: Reading) -> list[Action]:
         if reading.is_person:
             return [build_action("Ajouter un poste", "affilier", reading)] if can_act(reading) else []
-        url = reverse("person:index", query={"organisation": reading.record.pk})
+        url = build_list_url("person", Condition("organisation", {"organisation": [str(reading.record.pk)]}))
         return [Action("Voir dans la liste des personnes", url)]
 
 
@@ -165,11 +179,30 @@ class Consents(Involvement[Consent]):
     permissions = PERSON_READERS
     person = ("person",)
     start = "at"
+    noun = "une réponse à une demande de consentement"
+    current_words = "en vigueur"
+    qualifiers = (
+        Choices("purpose", "Finalité", "purpose", ConsentPurpose.choices),
+        Cases(
+            "answer",
+            "Réponse",
+            {"given": Case("Accord", Q(given=True)), "refused": Case("Refus", Q(given=False))},
+        ),
+        Choices("source", "Recueil", "source", Consent.Source.choices),
+    )
     logged_as = ("people.consent",)
     unaffected_by = ALL_EVENTS
 
     def get_current_filter(self) -> Q:
-        answers = Consent.objects.filter(person=OuterRef("person"), purpose=OuterRef("purpose"))
+        return self.build_latest_filter(Consent.objects.all())
+
+    def filter_current(self, rows: QuerySet[Consent], asking: Asking) -> QuerySet[Consent]:
+        was_given = build_days_filter(rows, "at", None, asking.day)
+        return rows.filter(was_given, self.build_latest_filter(Consent.objects.filter(was_given)))
+
+    def build_latest_filter(self, answers: QuerySet[Consent]) -> Q:
+        """Return the filter for the rows that none of these answers replaces."""
+        answers = answers.filter(person=OuterRef("person"), purpose=OuterRef("purpose"))
         is_later = Q(at__gt=OuterRef("at")) | Q(at=OuterRef("at"), pk__gt=OuterRef("pk"))
         return Q(~Exists(answers.filter(is_later)))
 
@@ -204,15 +237,27 @@ class InterestDeclarations(Involvement[InterestDeclaration]):
     person = ("person",)
     start = "declared_on"
     recorded_at = "recorded_at"
+    noun = "une déclaration d’intérêts"
+    current_words = "valable"
+    qualifiers = (LastDayRange("last_day", "Dernier jour de validité", "valid_until"),)
     position = 40
     logged_as = ("people.declare_interests",)
     unaffected_by = ALL_EVENTS
 
     def get_current_filter(self) -> Q:
-        declarations = InterestDeclaration.objects.filter(person=OuterRef("person"))
+        return self.build_valid_filter(today())
+
+    def filter_current(
+        self, rows: QuerySet[InterestDeclaration], asking: Asking
+    ) -> QuerySet[InterestDeclaration]:
+        return rows.filter(self.build_valid_filter(asking.day))
+
+    def build_valid_filter(self, on: date) -> Q:
+        """Return the filter for the declarations that apply on a day: neither replaced nor expired."""
+        declarations = InterestDeclaration.objects.filter(person=OuterRef("person"), declared_on__lte=on)
         day = OuterRef("declared_on")
         is_later = Q(declared_on__gt=day) | Q(declared_on=day, pk__gt=OuterRef("pk"))
-        return Q(~Exists(declarations.filter(is_later)), valid_until__gt=today())
+        return Q(~Exists(declarations.filter(is_later)), declared_on__lte=on, valid_until__gt=on)
 
     def prepare(self, rows: QuerySet[InterestDeclaration], reading: Reading) -> QuerySet[InterestDeclaration]:
         return rows.annotate(applies=self.get_current_filter())
@@ -242,6 +287,8 @@ class PublicProfiles(Involvement[PublicProfile]):
     permissions = PERSON_READERS
     person = ("person",)
     position = 60
+    noun = "une fiche publiée sur le site"
+    can_be_current = False
     outcomes = {
         **dict.fromkeys(DEPARTURES, (Follow("Est retirée du site"),)),
         EventKind.NAME: (Follow("Affiche le nouveau nom, à la même adresse"),),
@@ -251,6 +298,10 @@ class PublicProfiles(Involvement[PublicProfile]):
 
     def get_current_filter(self) -> Q:
         return Q(Exists(get_published_profiles().filter(pk=OuterRef("pk"))))
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        """Return the published profiles: a record shows no other."""
+        return [Link(get_published_profiles(), "person")]
 
     def describe(self, row: PublicProfile, reading: Reading) -> Sentence:
         text = link("Fiche publiée sur le site", reverse("public_profile", args=[row.slug]))

@@ -9,9 +9,11 @@ from django.urls import reverse
 
 from association.correspondence.notes import add_note
 from association.custom_fields.models import CustomField
+from association.involvements.registry import Reading
 from association.membership.backoffice.member_list import get_unpaid_amount
 from association.membership.mail_audiences import MEMBERS
 from association.membership.services import memberships
+from association.people.involvements import Posts
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
@@ -60,9 +62,8 @@ def test_membership_url_leads_to_one_page_with_its_people_and_former_memberships
     page = get_html(response)
     for text in ("anne@clinique.invalid", "05 61 00 00 01", "Infirmière", "Démission", "Suspendre"):
         assert text in page
-    people = backoffice_client.get(reverse("person:index"), {"organisation": organisation.pk}).context[
-        "object_list"
-    ]
+    [link] = Posts().get_actions(Reading(organisation, response.wsgi_request.user))
+    people = backoffice_client.get(link.url).context["object_list"]
     assert list(people) == [nurse]
 
 
