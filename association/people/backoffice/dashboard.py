@@ -3,8 +3,11 @@
 from django.db.models import Exists, OuterRef
 from django.urls import reverse
 
+from association.involvements.asking import NOW
 from association.people.accounts.backoffice.pages import get_unlinked_accounts
 from association.people.models import Affiliation, Person, PersonEmail, User
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from cms.backoffice import dashboard
 from cms.core.dated import active_on_q
 
@@ -16,7 +19,7 @@ def people_without_email_panel(user: User) -> dashboard.DashboardPanel:
     return dashboard.DashboardPanel(
         "Personnes en poste sans adresse e-mail",
         people.count(),
-        reverse("person:index", query={"lacking": "email"}),
+        build_list_url("person", Condition("post", period=NOW), Condition("email_address", is_negated=True)),
         [(str(person), person.get_backoffice_url()) for person in people[:5]],
     )
 
@@ -26,7 +29,7 @@ def pending_profiles_panel(user: User) -> dashboard.DashboardPanel:
     return dashboard.build_panel(
         "Fiches publiques en attente de confirmation d’identité",
         Person.objects.exclude(to_confirm="").filter(public_profile__published=True),
-        reverse("person:index", query={"lacking": "recognition"}),
+        build_list_url("person", Condition("to_confirm")),
         max_lines=5,
     )
 

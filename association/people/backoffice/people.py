@@ -13,7 +13,7 @@ from wagtail.admin.panels import (
     MultiFieldPanel,
     ObjectList,
 )
-from wagtail.admin.ui.tables import BooleanColumn, Column
+from wagtail.admin.ui.tables import Column
 
 from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsPanel
 from association.custom_fields.lists import CustomColumnsMixin, TagView
@@ -25,7 +25,6 @@ from association.people.addresses.sign_in import opens_account
 from association.people.backoffice import actions, contact_actions
 from association.people.backoffice.declarations import EnterSignedDeclarationView
 from association.people.backoffice.detaching import DetachAccountView
-from association.people.backoffice.filters import PersonFilterSet
 from association.people.backoffice.person_page import PersonInspectView, format_specialties
 from association.people.models import InterestDeclaration, Person, PersonEmail
 from association.people.person_labels import format_person_with_work, format_professions
@@ -36,8 +35,9 @@ from association.people.services.emails import (
     notify_new_addresses,
 )
 from association.questions.lists import QuestionIndexView
+from cms.backoffice.display import FormattedColumn, mailto, phone_link
 from cms.backoffice.fields import SearchableCheckboxSelect
-from cms.backoffice.filters import get_as_of_date
+from cms.backoffice.filters import AsOfDateFilterSet, get_as_of_date
 from cms.backoffice.search import EMAIL_SEARCH_FIELD, Number
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
 from cms.core.dated import get_last_day, today
@@ -47,6 +47,8 @@ NOTES_HELP_TEXT = (
     "Visibles par l’équipe, et par la personne dans « Mes données ». N’indiquez aucune donnée de santé."
 )
 NAME_HELP_TEXT = 'Corrigez ici une faute, ou <a href="{}">signalez un nouveau nom</a>.'
+#: Whoever opens a record reads its telephone, but only those who keep the records take a file of them.
+PHONE_EXPORT_PERMISSION = "people.change_person"
 
 PERSON_ACTION_VIEWS = (
     actions.ConfirmIdentityView,
@@ -186,6 +188,12 @@ class PersonIndexView(QuestionIndexView):
         people = super().get_base_queryset()
         return people if self.is_searching else people.in_address_book()
 
+    def get_shown_columns(self) -> list[Column]:
+        columns = super().get_shown_columns()
+        if self.is_export and not self.request.user.has_perm(PHONE_EXPORT_PERMISSION):
+            return [column for column in columns if column.name != "phone"]
+        return columns
+
 
 class PersonViewSet(CustomColumnsMixin, RevertViewSet):
     model = Person
@@ -195,7 +203,7 @@ class PersonViewSet(CustomColumnsMixin, RevertViewSet):
     add_view_class = PersonCreateView
     edit_view_class = PersonEditView
     inspect_view_class = PersonInspectView
-    filterset_class = PersonFilterSet
+    filterset_class = AsOfDateFilterSet
     search_fields = ("search_text", EMAIL_SEARCH_FIELD)
     search_numbers = (Number.reference("P"), Number.stored_in("rpps"), Number.phone("phone"))
     search_order = 20
@@ -207,7 +215,8 @@ class PersonViewSet(CustomColumnsMixin, RevertViewSet):
         Column("professions", label="Profession", accessor=format_professions, classname="bo-wide"),
         Column("main_function", label="Fonction", sort_key="main_function", classname="bo-wide"),
         Column("main_organisation", label="Organisation", sort_key="main_organisation"),
-        BooleanColumn("has_account", label="Compte"),
+        FormattedColumn("email", label="Adresse e-mail", accessor="preferred_email", formatter=mailto),
+        FormattedColumn("phone", label="Téléphone", formatter=phone_link),
     ]
     export = [
         ("Référence", "reference"),
@@ -218,7 +227,7 @@ class PersonViewSet(CustomColumnsMixin, RevertViewSet):
         ("N° RPPS", "rpps"),
         ("Professions", format_professions),
         ("Spécialités", format_specialties),
-        ("Téléphone", "phone", "people.change_person"),
+        ("Téléphone", "phone", PHONE_EXPORT_PERMISSION),
         ("Adresse e-mail", "preferred_email"),
         ("Fonction", "main_function"),
         ("Organisation", "main_organisation"),

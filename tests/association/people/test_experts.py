@@ -1,13 +1,14 @@
 """Tests that the skills register lists only people who published their specialty."""
 
-from association.people.backoffice.filters import PersonFilterSet
 from association.people.backoffice.person_page import describe_published_skills
-from association.people.models import Specialty
+from association.people.models import Person, Specialty
 from association.people.services.public_profiles import set_public_profile
+from association.questions.question import Condition
 from tests import factories
+from tests.association.questions.helpers import ask
 
 
-def test_specialty_lists_only_people_who_published_it(site, client, rf):
+def test_specialty_lists_only_people_who_published_it(site, client):
     for name, published, shows in (
         ("Visible", True, True),
         ("Réservée", True, False),
@@ -21,5 +22,5 @@ def test_specialty_lists_only_people_who_published_it(site, client, rf):
     assert "Visible" not in client.get("/personnes/").text
     page = client.get("/personnes/?specialite=SM36").text
     assert [name in page for name in ("Visible", "Réservée", "Retirée")] == [True, False, False]
-    listed = PersonFilterSet({"expert": ["yes"]}, request=rf.get("/")).qs
+    listed = ask(Person, factories.UserFactory(), Condition("expert"))
     assert [person.last_name for person in listed] == ["Visible"]

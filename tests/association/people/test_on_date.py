@@ -4,6 +4,9 @@ from datetime import date
 
 import pytest
 
+from association.involvements.asking import NOW
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from tests import factories
 from tests.shared_fixtures import shared_fixture
 
@@ -70,6 +73,7 @@ def test_people_without_a_post_are_those_known_but_unaffiliated_on_that_day(back
     left, arrived_later = (factories.create_person(first_name=name) for name in ("Hugo", "Léa"))
     factories.create_affiliation(left, end_on=date(2024, 1, 1))
     factories.create_affiliation(arrived_later, start_on=date(2024, 1, 2))
+    has_no_post = Condition("post", period=NOW, is_negated=True)
     for day, expected in (("31/12/2023", set()), ("01/01/2024", {"Hugo"})):
-        page = backoffice_client.get("/admin/person/results/", {"on": day, "lacking": "affiliation"})
+        page = backoffice_client.get(build_list_url("person", has_no_post, on=day))
         assert names(page) == expected, day

@@ -4,17 +4,14 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from association.organisations.models import Department
 from association.people.models import (
     Consent,
     Person,
     PersonEmail,
-    Profession,
-    Specialty,
 )
 from association.people.services.consents import has_consented, record_consent
-from association.people.services.declarations import declare_interests
 from association.people.services.own_profile import edit_own_profile
+from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from tests import factories
@@ -135,35 +132,17 @@ def test_export_has_one_row_per_person(backoffice_client):
     assert "Femme" in lines[1]
 
 
-@pytest.fixture
-def varied():
-    """Create two people who differ on every filter of the list."""
-    toulouse = factories.OrganisationFactory(department=Department.objects.get(code="31"))
-    full = factories.create_person(
-        first_name="Éva", last_name="Durand", email="e@chu.invalid", user=factories.UserFactory()
+def test_list_is_searched_and_shows_how_to_reach_people(staff_client):
+    client = staff_client(Role.TRAINING_MANAGER)
+    factories.create_person(
+        first_name="Éva", last_name="Durand", email="e@chu.invalid", phone="01 99 00 12 34"
     )
-    full.professions.set(Profession.objects.filter(code="10"))
-    full.specialties.set(Specialty.objects.filter(code__in=["SM36", "SM37"]))
-    factories.create_affiliation(full, toulouse)
-    declare_interests(person=full, nothing_to_declare=True, source="space")
     factories.create_person(first_name="Hugo", last_name="Petit")
-
-
-def test_the_list_is_filtered(backoffice_client, varied):
-    cases = [
-        ({"professions": Profession.objects.get(code="10").pk}, ["Éva Durand"]),
-        ({"family": "oncology"}, ["Éva Durand"]),
-        ({"department": Department.objects.get(code="31").pk}, ["Éva Durand"]),
-        ({"account": "yes"}, ["Éva Durand"]),
-        ({"account": "no"}, ["Hugo Petit"]),
-        ({"lacking": "email"}, ["Hugo Petit"]),
-        ({"lacking": "affiliation"}, ["Hugo Petit"]),
-        ({"q": "durand ÉVA"}, ["Éva Durand"]),
-        ({"q": "e@chu"}, ["Éva Durand"]),
-    ]
-    for asked, expected in cases:
-        page = backoffice_client.get(reverse("person:index_results"), asked)
-        assert [str(person) for person in page.context["object_list"]] == expected, asked
+    for text in ("durand ÉVA", "e@chu"):
+        page = client.get(reverse("person:index_results"), {"q": text})
+        assert [str(person) for person in page.context["object_list"]] == ["Éva Durand"], text
+    assert 'href="mailto:e@chu.invalid"' in page.text
+    assert 'href="tel:+33199001234"' in page.text
 
 
 def test_identity_confirmation_shows_third_party_email(backoffice_client):

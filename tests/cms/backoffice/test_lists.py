@@ -45,12 +45,13 @@ def test_columns_of_the_url_replace_the_default_ones(administrator, members):
 
 
 def test_column_requires_the_permission_of_the_export(administrator, staff_client):
-    factories.create_person(phone="05 61 00 00 01")
+    person = factories.create_person()
+    person.declarations.create(declared_on="2020-03-02", valid_until="2021-03-02", source="paper")
     url = reverse("person:index")
-    query = {"columns": "telephone"}
-    assert "00 01" in get_table_body(administrator.get(url, query))
+    query = {"columns": "declaration-valable-jusquau"}
+    assert "01/03/2021" in get_table_body(administrator.get(url, query))
     reader = staff_client(Role.NEWSLETTER_MANAGER)
-    assert "00 01" not in get_table_body(reader.get(url, query))
+    assert "01/03/2021" not in get_table_body(reader.get(url, query))
     assert len(read_export_rows(reader.get(url, query | {"export": "csv", "shown": 1}))[0]) == 1
 
 

@@ -9,6 +9,8 @@ from stdnum import luhn
 from association.people.models import Consent, InterestDeclaration, Person, Profession, PublicProfile
 from association.people.services.consents import has_consented
 from association.people.services.declarations import declare_interests
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from cms.backoffice.roles import Role
 from cms.core.modules import Module
 from tests import factories
@@ -207,7 +209,7 @@ def test_self_registered_person_is_public_after_staff_verification(client, perso
     assert Client().get(url).status_code == 404
     backoffice_client = Client()
     backoffice_client.force_login(create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR))
-    assert "Anne Martin" in backoffice_client.get("/admin/person/?lacking=recognition").text
+    assert "Anne Martin" in backoffice_client.get(build_list_url("person", Condition("to_confirm"))).text
     backoffice_client.post(f"/admin/person/reconnaitre/{person.pk}/")
     assert "Nouveau traitement" not in Client().get(url).text, "that line was not ticked"
     assert Client().get(url).status_code == 200
