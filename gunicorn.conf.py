@@ -35,6 +35,8 @@ timeout = 60
 # This must exceed the reverse proxy's idle timeout (nginx: 60 s), or a POST may hit a closed connection.
 keepalive = 75
 graceful_timeout = 30
+# The address of a list holds its question. This is nginx's own default limit.
+limit_request_line = 8190
 
 # There is no access log: URLs may contain tokens, and the reverse proxy has its own log.
 accesslog = None

@@ -135,6 +135,8 @@ class Invoices(LedgerInvolvement[Invoice]):
     code = "invoice"
     label = "Factures"
     noun = "une facture"
+    current_words = "à régler"
+    past_values = {"state": sorted(INVOICE_STATES.keys() - {"unpaid", "late", InvoiceState.PARTLY})}
     qualifiers = (
         Cases("state", "Statut", INVOICE_STATES),
         Choices("source", "Nature", "source", Source.choices, permission=WHOLE_LEDGER_PERMISSION),

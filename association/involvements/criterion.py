@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
-from association.involvements.asking import Asking, Link, Period
+from association.involvements.asking import ORGANISATION, PERSON, Asking, Link, Period
 from association.involvements.qualifiers import Qualifier
 
 
@@ -23,6 +23,9 @@ class Criterion:
         includes_sites: Whether a legal entity has the rows of its sites.
         applies_to_sites: Whether the people of a site are people of a legal entity that has a row.
         is_link: Whether a condition may go on to the organisation of a person's row, and the reverse.
+        link_words: What then follows the noun, by the model of the list.
+        link_labels: How the picker offers that link, by the model of the list, if it is a usual one.
+        past_values: The values that no current row has, by qualifier. The editor asks for them at any date.
     """
 
     code: str
@@ -33,6 +36,9 @@ class Criterion:
     includes_sites = True
     applies_to_sites = True
     is_link = False
+    link_words: Mapping[str, str] = {PERSON: "pour une organisation", ORGANISATION: "pour une personne"}
+    link_labels: Mapping[str, str] = {}
+    past_values: Mapping[str, Sequence[str]] = {}
 
     @property
     def can_be_current(self) -> bool:

@@ -84,6 +84,7 @@ class Memberships(MembershipInvolvement[Membership]):
     code = "membership"
     label = "Adhésion"
     noun = "une adhésion"
+    past_values = {"status": sorted(set(Status) - Status.open())}
     is_dated = True
     qualifiers = (
         Choices("status", "Statut", "status_on", Status.choices),

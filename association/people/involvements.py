@@ -8,7 +8,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
-from association.involvements.asking import ORGANISATION, Asking, Link, Period, build_days_filter
+from association.involvements.asking import ORGANISATION, PERSON, Asking, Link, Period, build_days_filter
 from association.involvements.changes import Changes
 from association.involvements.columns import Number
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
@@ -104,6 +104,8 @@ class Posts(Involvement[Affiliation]):
     columns = (Number("Personnes en poste", "person", only=ORGANISATION),)
     noun = "un poste"
     is_link = True
+    link_words = {PERSON: "dans une organisation", ORGANISATION: "occupé par une personne"}
+    link_labels = {PERSON: "Personnes des organisations qui…", ORGANISATION: "Organisations où quelqu’un…"}
     #: A colleague at another site is not at a person's workplace.
     applies_to_sites = False
     qualifiers = (

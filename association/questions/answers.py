@@ -37,6 +37,7 @@ class Answerer:
         self.asking = asking
         self.criteria = Criteria(asking)
         self._words: dict[tuple[str, ...], list[str]] = {}
+        self._links: dict[str, list[Link]] = {}
 
     @cached_property
     def other_side(self) -> Answerer:
@@ -59,20 +60,9 @@ class Answerer:
 
     def get_links(self, condition: Condition) -> list[Link]:
         """Return the rows that a condition asks for, whether it wants records to have or to lack one."""
-        criterion = self.criteria.get(condition.code)
-        _check_shape(condition, criterion)
-        links = criterion.get_links(self.asking, condition.period)
-        defaults = {each.code: each.default for each in criterion.qualifiers if each.default}
-        for code, values in {**defaults, **condition.values}.items():
-            self.describe_values(criterion, code, values)
-            qualifier = self.get_qualifier(criterion, code)
-            links = [replace(link, rows=qualifier.filter(link.rows, values, self.asking)) for link in links]
+        links = self.get_own_links(condition)
         if condition.linked:
             other_side = self.other_side
-            if not criterion.is_askable(other_side.asking):
-                raise QuestionError(
-                    f"Vos rôles ne permettent pas de lire le détail de « {criterion.label} »."
-                )
             others = other_side.asking.model._default_manager.filter(
                 other_side.build_filter(condition.linked)
             )
@@ -81,6 +71,33 @@ class Answerer:
                 replace(link, rows=link.rows.filter(Q((f"{link.other_path}__in", keys)))) for link in links
             ]
         return links
+
+    def get_own_links(self, condition: Condition) -> list[Link]:
+        """Return the same rows, whatever is on the other side. The filter and the sentence share them."""
+        key = repr(condition)
+        if key not in self._links:
+            self._links[key] = self._find_own_links(condition)
+        return self._links[key]
+
+    def _find_own_links(self, condition: Condition) -> list[Link]:
+        criterion = self.criteria.get(condition.code)
+        _check_shape(condition, criterion)
+        links = criterion.get_links(self.asking, condition.period)
+        defaults = {each.code: each.default for each in criterion.qualifiers if each.default}
+        for code, values in {**defaults, **condition.values}.items():
+            self.describe_values(criterion, code, values)
+            qualifier = self.get_qualifier(criterion, code)
+            links = [replace(link, rows=qualifier.filter(link.rows, values, self.asking)) for link in links]
+        if condition.linked and not self.can_cross(criterion):
+            raise QuestionError(f"Vos rôles ne permettent pas de lire le détail de « {criterion.label} ».")
+        return links
+
+    def can_cross(self, criterion: Criterion) -> bool:
+        """Return whether the user may ask about the other side of a criterion's rows."""
+        try:
+            return criterion.is_link and criterion.is_askable(self.other_side.asking)
+        except QuestionError:
+            return False
 
     def match_links(self, criterion: Criterion, links: Sequence[Link]) -> Q:
         """Return the filter for the records that have one of these rows, on their own or through a site."""

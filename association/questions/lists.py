@@ -12,7 +12,15 @@ from association.involvements.asking import Asking, QuestionError
 from association.questions.answers import NOBODY, Answerer
 from association.questions.columns import InvolvementColumnsView
 from association.questions.count_views import COUNT_PARAM, CountingView
-from association.questions.question import QUESTION_PARAM, Condition, Group, dump_question, load_question
+from association.questions.question import (
+    QUESTION_PARAM,
+    Condition,
+    Group,
+    dump_question,
+    load_question,
+    parse_question,
+)
+from association.questions.sentences import Clause, build_clause, describe_subject
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.views.listing import RecordIndexView
 from cms.core.dated import today
@@ -50,6 +58,30 @@ class QuestionIndexView(CountingView, InvolvementColumnsView):
             return self.answerer.build_filter(self.question), []
         except QuestionError as error:
             return NOBODY, [str(error)]
+
+    @cached_property
+    def shown_question(self) -> Group | None:
+        """The question if it is readable, even with too many conditions, so that some can be removed."""
+        text = self.request.GET.get(QUESTION_PARAM)
+        try:
+            return parse_question(text) if text else self.question
+        except QuestionError:
+            return None
+
+    @cached_property
+    def clause(self) -> Clause | None:
+        return build_clause(self.shown_question, self.answerer) if self.shown_question else None
+
+    @property
+    def subject(self) -> str:
+        return describe_subject(self.shown_question, self.answerer) if self.shown_question else ""
+
+    @cached_property
+    def editor_url(self) -> str:
+        """The address of the editor, with the question even if it is the default one."""
+        parameters = self.parameters.copy()
+        parameters[QUESTION_PARAM] = dump_question(self.shown_question or Group())
+        return reverse(self.viewset.get_url_name("condition"), query=parameters)
 
     @cached_property
     def filter_errors(self) -> list[str]:

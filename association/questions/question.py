@@ -32,6 +32,9 @@ MAX_NESTED_LINKS = 2
 CONDITION_KEYS = frozenset({"is", "not", "where", "now", "months", "from", "to", "that"})
 UNREADABLE = "Cette question est illisible : son adresse est peut-être incomplète."
 
+#: The position of a part in a question: its rank in each group, or link, from the top.
+type Path = tuple[int, ...]
+
 
 @dataclass(frozen=True)
 class Condition:
@@ -84,9 +87,13 @@ def _dump(part: Condition | Group) -> Any:
         "months": period.months,
         "from": period.first_day and period.first_day.isoformat(),
         "to": period.last_day and period.last_day.isoformat(),
-        "that": part.linked and _dump(part.linked),
     }
-    return {key: value for key, value in keys.items() if value}
+    data = {key: value for key, value in keys.items() if value}
+    return data | {"that": _dump(part.linked)} if part.linked else data
+
+
+def format_path(path: Path) -> str:
+    return ".".join(map(str, path))
 
 
 def load_question(text: str) -> Group:
@@ -95,12 +102,17 @@ def load_question(text: str) -> Group:
     Raises:
         QuestionError: The text is no question, or has more than MAX_CONDITIONS conditions.
     """
-    try:
-        question = _load_group(json.loads(text), depth=0)
-    except (ValueError, TypeError, RecursionError) as error:
-        raise QuestionError(UNREADABLE) from error
+    question = parse_question(text)
     check_size(question)
     return question
+
+
+def parse_question(text: str) -> Group:
+    """Return a question of any size, to show or to shorten. Raise QuestionError if the text is none."""
+    try:
+        return _load_group(json.loads(text), depth=0)
+    except (ValueError, TypeError, RecursionError) as error:
+        raise QuestionError(UNREADABLE) from error
 
 
 def check_size(question: Group) -> None:

@@ -14,14 +14,11 @@ from association.involvements.asking import EVER, Period, QuestionError
 from association.involvements.criterion import Criterion
 from association.involvements.qualifiers import DateRange, Qualifier, Selection, Text, describe_days
 from association.questions.answers import Answerer
-from association.questions.question import Condition, Group
+from association.questions.question import Condition, Group, Path, format_path
 from cms.core.french import french_date
 
 DEFINITE_ARTICLE_PATTERN = re.compile(r"l[ea] |l’")
 INDEFINITE_ARTICLE_PATTERN = re.compile(r"^(une?|des) ")
-
-#: The position of a part in a question: its rank in each group, or link, from the top.
-type Path = tuple[int, ...]
 
 
 @dataclass(frozen=True)
@@ -32,6 +29,7 @@ class Clause:
         text: The words of a condition, without those of its link. A group has some only if it is empty.
         clauses: The parts of a group, or of the link of a condition.
         error: Why a condition cannot be answered. Its text then tells none of its values.
+        other_side: What the parts of a link are about: « l’organisation » or « la personne ».
     """
 
     part: Condition | Group
@@ -41,13 +39,18 @@ class Clause:
     is_any: bool = False
     has_parentheses: bool = False
     error: str = ""
+    other_side: str = ""
 
     @property
-    def separator(self) -> str:
-        return ", ou " if self.is_any else ", et "
+    def key(self) -> str:
+        return format_path(self.path)
+
+    @property
+    def is_condition(self) -> bool:
+        return isinstance(self.part, Condition)
 
     def __str__(self) -> str:
-        parts = self.separator.join(map(str, self.clauses))
+        parts = (", ou " if self.is_any else ", et ").join(map(str, self.clauses))
         return f"{self.text} ({parts})".strip() if self.has_parentheses else self.text or parts
 
 
@@ -86,22 +89,25 @@ def build_clause(
 
 def _build_condition_clause(condition: Condition, answerer: Answerer, path: Path) -> Clause:
     try:
-        answerer.get_links(replace(condition, linked=condition.linked and Group()))
+        answerer.get_own_links(condition)
         text = _describe_rows(condition, answerer)
     except QuestionError as error:
         reason = str(error).removesuffix(".")
         return Clause(condition, path, f"[condition inapplicable : {_lower_first(reason)}]", error=str(error))
     if condition.linked is None:
         return Clause(condition, path, text)
-    if answerer.asking.is_person:
-        text = f"{text} dans une organisation"
-    else:
-        is_feminine = answerer.criteria.get(condition.code).noun.startswith("une ")
-        text = f"{text} {'tenue' if is_feminine else 'tenu'} par une personne"
+    link_words = answerer.criteria.get(condition.code).link_words[answerer.asking.model._meta.label]
+    other_side = "l’organisation" if answerer.asking.is_person else "la personne"
+    clause = Clause(condition, path, f"{text} {link_words}", other_side=other_side)
     if not condition.linked.parts and not condition.linked.is_any:
-        return Clause(condition, path, text)
+        return clause
     linked = build_clause(condition.linked, answerer.other_side, path)
-    return Clause(condition, path, text, linked.clauses or [linked], linked.is_any, has_parentheses=True)
+    return replace(clause, clauses=linked.clauses or [linked], is_any=linked.is_any, has_parentheses=True)
+
+
+def is_value(criterion: Criterion) -> bool:
+    """Return whether a criterion reads as a value of the record, and not as something that it has."""
+    return bool(DEFINITE_ARTICLE_PATTERN.match(criterion.noun))
 
 
 def _describe_rows(condition: Condition, answerer: Answerer) -> str:
@@ -112,19 +118,22 @@ def _describe_rows(condition: Condition, answerer: Answerer) -> str:
         qualifier.code: answerer.describe_values(criterion, qualifier.code, condition.values[qualifier.code])
         for qualifier in qualifiers
     }
-    if DEFINITE_ARTICLE_PATTERN.match(criterion.noun) and len(qualifiers) <= 1:
+    if is_value(criterion) and len(qualifiers) <= 1:
         if qualifiers:
             qualifier = qualifiers[0]
             head = f"dont {criterion.noun} {_describe_value(qualifier, words[qualifier.code], condition)}"
         else:
             head = f"dont on {'ne connaît pas' if condition.is_negated else 'connaît'} {criterion.noun}"
-        return _join(head, _describe_period(condition, criterion, answerer))
+        return _join(head, describe_period(condition, answerer))
     details = " ; ".join(
         _describe_detail(criterion, qualifier, words[qualifier.code]) for qualifier in qualifiers
     )
     noun = criterion.noun or f"« {criterion.label} »"
     head = f"sans {INDEFINITE_ARTICLE_PATTERN.sub('', noun)}" if condition.is_negated else f"avec {noun}"
-    return _join(head, _describe_period(condition, criterion, answerer), details and f"({details})")
+    if condition.period.is_now and " dans " in head:
+        head = head.replace(" dans ", f" {describe_period(condition, answerer)} dans ", 1)
+        return _join(head, details and f"({details})")
+    return _join(head, describe_period(condition, answerer), details and f"({details})")
 
 
 def _describe_value(qualifier: Qualifier, words: Sequence[str], condition: Condition) -> str:
@@ -145,23 +154,24 @@ def _describe_detail(criterion: Criterion, qualifier: Qualifier, words: Sequence
     return f"{_lower_first(qualifier.label)} : {_join_alternatives(words)}"
 
 
-def _describe_period(condition: Condition, criterion: Criterion, answerer: Answerer) -> str:
+def describe_period(condition: Condition, answerer: Answerer) -> str:
+    criterion = answerer.criteria.get(condition.code)
     period = condition.period
     asking = answerer.asking
     if period == EVER:
         return "à toute date" if criterion.can_be_current else ""
     if period.is_now:
-        return criterion.current_words if asking.is_today else f"au {french_date(asking.day)}"
+        return _join(criterion.current_words, "" if asking.is_today else f"au {french_date(asking.day)}")
     if period.months:
         return _describe_months(period.months, is_negated=condition.is_negated)
-    if year := get_whole_year(period):
+    if year := _get_whole_year(period):
         return f"en {year}"
     days = describe_days(period.first_day, period.last_day)
     # « Avec un poste depuis mars » would mean that the post lasted all that time.
     return f"à un moment {days}" if criterion.can_be_current and not condition.is_negated else days
 
 
-def get_whole_year(period: Period) -> int | None:
+def _get_whole_year(period: Period) -> int | None:
     """Return the calendar year that a period is, if it is one."""
     if period.first_day is None:
         return None

@@ -102,6 +102,7 @@ class Registrations(BaseRegistrations):
     label = "Inscriptions"
     noun = "une inscription"
     current_words = "à venir"
+    past_values = {"state": sorted(set(State) - set(State.upcoming()))}
     qualifiers = (
         build_course_qualifier("session__course"),
         build_session_qualifier("session"),

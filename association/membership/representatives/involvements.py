@@ -7,7 +7,7 @@ from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
-from association.involvements.asking import Asking
+from association.involvements.asking import ORGANISATION, PERSON, Asking
 from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
 from association.involvements.qualifiers import Case, Cases, Choices
 from association.involvements.registry import Action, Involvement, Line, Reading, Sentence, Topic, register
@@ -44,6 +44,10 @@ class Representatives(Involvement[Representative]):
     label = "Représentants"
     noun = "une désignation de représentant"
     is_link = True
+    link_labels = {
+        PERSON: "Représentants des organisations qui…",
+        ORGANISATION: "Organisations dont un représentant…",
+    }
     qualifiers = (
         Choices("kind", "Qualité", "kind", Representative.Kind.choices),
         Cases("problem", "À vérifier", PROBLEMS),

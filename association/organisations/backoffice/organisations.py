@@ -26,6 +26,7 @@ from association.organisations.models import Department, Organisation
 from association.organisations.services import deletion
 from association.organisations.territory import department_codes, find_department
 from association.organisations.towns import find_department_for_town
+from association.questions.editor import CONDITION_VIEW
 from association.questions.lists import QuestionIndexView
 from cms.backoffice import detail_buttons
 from cms.backoffice.choosers import RecordChooserViewSet
@@ -320,6 +321,7 @@ class OrganisationViewSet(CustomColumnsMixin, RevertViewSet):
     transitions = [TagView, ClosureView]
     extra_views: Sequence[tuple[str, type, str]] = [
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
+        CONDITION_VIEW,
     ]
     search_fields = ("search_text",)
     search_numbers = (

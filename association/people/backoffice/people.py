@@ -34,6 +34,7 @@ from association.people.services.emails import (
     notify_former_address,
     notify_new_addresses,
 )
+from association.questions.editor import CONDITION_VIEW
 from association.questions.lists import QuestionIndexView
 from cms.backoffice.display import FormattedColumn, mailto, phone_link
 from cms.backoffice.fields import SearchableCheckboxSelect
@@ -207,6 +208,7 @@ class PersonViewSet(CustomColumnsMixin, RevertViewSet):
     search_fields = ("search_text", EMAIL_SEARCH_FIELD)
     search_numbers = (Number.reference("P"), Number.stored_in("rpps"), Number.phone("phone"))
     search_order = 20
+    extra_views = (CONDITION_VIEW,)
     ordering = ("search_text", "pk")
     transitions = PERSON_ACTION_VIEWS
     edit_handler = ObjectList(PERSON_FORM_PANELS, base_form_class=PersonForm)

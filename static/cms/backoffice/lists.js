@@ -1,4 +1,4 @@
-// Back-office lists: the checkbox that selects a whole page, the count of selected rows, and closing popovers.
+// Back-office lists: the checkbox that selects a whole page, the count of selected rows, popovers and folded tools.
 
 document.addEventListener("change", ({ target }) => {
   if (!target.matches(".bo-list-check input")) return;
@@ -15,6 +15,10 @@ document.addEventListener("change", ({ target }) => {
 document.addEventListener("click", ({ target }) => {
   const popover = document.querySelector(".bo-popover[open]");
   if (popover && !target.closest(".bo-popover, .xdsoft_datetimepicker")) popover.open = false;
+});
+
+document.addEventListener("click", ({ target }) => {
+  if (target.matches(".bo-list-fold")) target.ariaExpanded = String(target.ariaExpanded === "false");
 });
 
 document.addEventListener("keydown", ({ key }) => {

@@ -1,7 +1,7 @@
 // A field that finds a name in the long list of choices beside it. Without it, the list is read as it is.
 const plain = (text) => text.normalize("NFD").replace(/\p{Diacritic}/gu, "").replace(/[’']/g, " ").toLowerCase();
 
-document.querySelectorAll("[data-find]").forEach((field) => {
+function setUpSearch(field) {
   const list = field.parentElement;
   const choices = [...list.querySelectorAll("label:has(input):not([data-always])")];
   const texts = choices.map((choice) => plain(choice.textContent));
@@ -23,4 +23,7 @@ document.querySelectorAll("[data-find]").forEach((field) => {
   field.querySelector("input").addEventListener("keydown", (event) => {
     if (event.key === "Enter") event.preventDefault();
   });
-});
+}
+
+document.querySelectorAll("[data-find]").forEach(setUpSearch);
+document.addEventListener("choices:added", ({ target }) => target.querySelectorAll("[data-find]").forEach(setUpSearch));

@@ -67,7 +67,7 @@ def test_parentheses_hold_inner_groups_and_links(answerer):
     assert describe_question(Group([Group(is_any=True)]), answerer) == "Personnes d’une sélection vide"
     assert (
         describe_question(Group([link]), organisations)
-        == f"Organisations avec un poste en cours tenu par une personne ({known})"
+        == f"Organisations avec un poste en cours occupé par une personne ({known})"
     )
 
 
