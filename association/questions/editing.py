@@ -67,7 +67,7 @@ def get_group(part: Part) -> Group:
 def replace_part(question: Group, path: Path, part: Part | None) -> Group:
     """Replace a part, or remove it. A group goes with its last part, or it would match all or nobody."""
     get_part(question, path)
-    return get_group(_replace(question, path, part) or Group())
+    return get_group(_replace(question, path, part) or Group([]))
 
 
 def add_condition(question: Group, path: Path, condition: Condition) -> tuple[Group, Path]:
@@ -114,4 +114,4 @@ def _replace(part: Part, path: Path, new_part: Part | None) -> Part | None:
     parts = [*group.parts[:rank], *([child] if child else []), *group.parts[rank + 1 :]]
     if parts:
         return _set_group(part, replace(group, parts=parts))
-    return replace(part, linked=Group()) if isinstance(part, Condition) else None
+    return replace(part, linked=Group([])) if isinstance(part, Condition) else None

@@ -100,9 +100,9 @@ class ConditionForm(forms.Form):
             periods["now"] = (words.capitalize(), NOW)
         periods["ever"] = ("À toute date", EVER)
         if self.criterion.is_dated:
-            periods["6"] = ("Depuis 6 mois", Period(months=6))
-            periods["12"] = ("Depuis un an", Period(months=12))
-            periods["24"] = ("Depuis 2 ans", Period(months=24))
+            periods["6"] = ("6 derniers mois", Period(months=6))
+            periods["12"] = ("12 derniers mois", Period(months=12))
+            periods["24"] = ("2 dernières années", Period(months=24))
             for year in (day.year, day.year - 1):
                 whole_year = Period(first_day=date(year, 1, 1), last_day=date(year, 12, 31))
                 periods[str(year)] = (f"En {year}", whole_year)
@@ -111,7 +111,7 @@ class ConditionForm(forms.Form):
     def _add_period_fields(self, period: Period) -> None:
         choices = [(code, label) for code, (label, _) in self.periods.items()]
         if self.criterion.is_dated:
-            choices += [(OTHER_MONTHS, "Depuis… mois"), (OTHER_DAYS, "Entre deux dates")]
+            choices += [(OTHER_MONTHS, "Autre durée"), (OTHER_DAYS, "Entre deux dates")]
             self.fields["months"] = forms.IntegerField(
                 label="Nombre de mois",
                 min_value=1,

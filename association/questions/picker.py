@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from operator import attrgetter
 
 from association.involvements.asking import EVER, NOW, Period
 from association.involvements.criterion import Criterion
@@ -27,6 +28,7 @@ COMMON_CODES = (
     "seat",
     "training",
     "registration",
+    "due",
     "invoice",
     "representative",
     "tag",
@@ -83,6 +85,7 @@ class Picker:
         self.asking = answerer.asking
         self.criteria = list(answerer.criteria)
         self.offers_links = offers_links
+        self.link_title = "Selon leur organisation" if self.asking.is_person else "Selon leurs personnes"
         #: The period of « sans formation depuis 2 ans », which the next « sans » takes too.
         self.shared_period: Period | None = None
         if isinstance(previous, Condition) and previous.is_negated and previous.period not in (NOW, EVER):
@@ -101,10 +104,13 @@ class Picker:
         for criterion in self.criteria:
             if criterion not in common:
                 by_title[self._get_title(criterion)].append(self._build_entry(criterion))
+        usual_links = [criterion for criterion in self.criteria if criterion.link_labels]
+        others = [criterion for criterion in self.criteria if not criterion.link_labels]
         return [
             Section("Les plus utilisées", [*map(self._build_entry, common)]),
-            self._build_link_section(),
+            self._build_link_section(usual_links, self.link_title),
             *(Section(title, entries) for title, entries in by_title.items()),
+            self._build_link_section(others, f"{self.link_title} : autres liens"),
         ]
 
     def _get_title(self, criterion: Criterion) -> str:
@@ -120,7 +126,7 @@ class Picker:
             for criterion in criteria
             if criterion not in named and _has_words(self._get_keywords(criterion), words)
         ]
-        links = self._build_link_section()
+        links = self._build_link_section(criteria, self.link_title)
         values = []
         if len("".join(words)) >= MIN_VALUE_SEARCH_LENGTH:
             values = list(self._find_values(criteria, words))
@@ -151,19 +157,17 @@ class Picker:
                         condition = Condition(criterion.code, {qualifier.code: [value]})
                         yield self._build_quick_entry(label, criterion, condition, names)
 
-    def _build_link_section(self) -> Section:
+    def _build_link_section(self, criteria: Iterable[Criterion], title: str) -> Section:
+        side = self.asking.model._meta.label
         entries = []
-        for criterion in sorted(self.criteria, key=lambda criterion: not criterion.link_labels):
+        for criterion in criteria:
             if self.offers_links and self.answerer.can_cross(criterion):
-                side = self.asking.model._meta.label
-                label = criterion.link_labels.get(
-                    side, f"{criterion.label} {criterion.link_words[side]} qui…"
+                label = (
+                    criterion.link_labels.get(side) or f"{criterion.label} {criterion.link_words[side]} qui…"
                 )
                 condition = Condition(criterion.code, linked=Group())
                 entries.append(self._build_quick_entry(label, criterion, condition))
-        return Section(
-            "Selon leur organisation" if self.asking.is_person else "Selon leurs personnes", entries
-        )
+        return Section(title, sorted(entries, key=attrgetter("label")))
 
     def _build_entry(self, criterion: Criterion) -> Entry:
         if is_value(criterion):

@@ -148,7 +148,9 @@ def _load_part(data: Any, depth: int) -> Condition | Group:
         return _load_group(data, depth)
     if not (data.keys() <= CONDITION_KEYS and _is_text(data["is"])):
         raise QuestionError(UNREADABLE)
-    values = dict(data.get("where", {}))
+    values = data.get("where", {})
+    if not isinstance(values, dict):
+        raise QuestionError(UNREADABLE)
     if not all(isinstance(texts, list) and texts and all(map(_is_text, texts)) for texts in values.values()):
         raise QuestionError(UNREADABLE)
     linked = _load_group(data["that"], depth) if "that" in data else None
