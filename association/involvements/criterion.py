@@ -25,7 +25,7 @@ class Criterion:
         is_link: Whether a condition may go on to the organisation of a person's row, and the reverse.
         link_words: What then follows the noun, by the model of the list.
         link_labels: How the picker offers that link, by the model of the list, if it is a usual one.
-        past_values: The values that no current row has, by qualifier. The editor asks for them at any date.
+        past_values: The values, by qualifier, that are about ended rows. The editor asks them at any date.
     """
 
     code: str

@@ -76,6 +76,7 @@ class Confirmations(MembershipInvolvement[Confirmation]):
     code = "confirmation"
     label = "Confirmations annuelles"
     noun = "une demande de confirmation annuelle"
+    past_values = {"answer": ["answered", "silent", "exact"]}
     qualifiers = (
         Cases("answer", "Réponse", ANSWERS),
         Records("campaign", "Année", "campaign", lambda _: ConfirmationCampaign.objects.all()),

@@ -119,13 +119,13 @@ def test_form_refuses_what_has_no_meaning(answerer, data):
 def test_condition_is_added_inside_a_link_and_the_list_keeps_its_parameters(client, user):
     client.force_login(user)
     post = Condition("post", period=NOW, linked=Group())
-    url = get_editor_url(post, into="0", criterion="email", q="clinique", ordering="city")
+    url = get_editor_url(post, into="0", criterion="email_address", q="clinique", ordering="city")
 
     assert "Adresse e-mail" in client.get(url).text
     response = client.post(url, {"sense": "without"})
 
     assert get_parts(response) == [
-        Condition("post", period=NOW, linked=Group([Condition("email", is_negated=True)]))
+        Condition("post", period=NOW, linked=Group([Condition("email_address", is_negated=True)]))
     ]
     assert response.url.endswith("&q=clinique&ordering=city#ajouter0")
 
