@@ -380,6 +380,7 @@ class Questioner:
         tried.add(key)
         is_linked = kind.is_link and self.role == Role.NETWORK_ADMINISTRATOR
         conditions = [Condition(kind.code, values, linked=Group() if is_linked else None)]
+        values = {code: texts[:2] for code, texts in values.items()}  # Some choices take long to build.
         if kind.can_be_current:
             conditions.append(Condition(kind.code, values, NOW))
         if kind.is_dated:

@@ -177,16 +177,20 @@ def _link_people(entries: QuerySet[Any]) -> list[Link]:
 def _link_organisations(entries: QuerySet[Any]) -> list[Link]:
     presences = get_presences().filter(participant=OuterRef("pk"))
     own_presences = presences.filter(sat_for_id=F("participant__organisation"))
+    # Only a seat has deputies from elsewhere, so the long roll of an assembly is spared their search.
+    has_own_presence = Q(seat=None, was_present=True) | Q(Q(seat__isnull=False), Exists(own_presences))
+    deputies = Mandate.objects.filter(kind=Mandate.Kind.DEPUTY).values("person")
     mandates = Mandate.objects.active(OuterRef("day")).filter(  # type: ignore[arg-type]
         seat=OuterRef("seat"), person=OuterRef("attendee_id"), kind=Mandate.Kind.DEPUTY
     )
     replaced = entries.filter(seat__isnull=False).alias(
         day=TruncDate("meeting__starts_at"), attendee_id=F("presences__person")
     )
+    replaced = replaced.filter(attendee_id__in=deputies)
     replaced = replaced.annotate(sat_for_id=Subquery(mandates.order_by().values("organisation")[:1]))
     replaced = replaced.filter(Q(organisation=None) | ~Q(organisation=F("sat_for_id")))
     return [
-        Link(entries.alias(has_sat=Exists(own_presences)), "organisation"),
+        Link(entries.alias(has_sat=has_own_presence), "organisation"),
         Link(replaced.alias(has_sat=Value(True)), "sat_for_id"),
     ]
 

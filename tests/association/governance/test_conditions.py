@@ -111,6 +111,16 @@ def test_attendance_of_one_meeting_tells_who_really_sat(board, secretary, create
     ]
 
 
+def test_members_absent_from_an_assembly_neither_came_nor_gave_a_proxy(secretary):
+    meeting = scenes.create_meeting(scenes.create_body("assembly"), "closed", in_days=-3)
+    present, giver, _ = rows = [
+        scenes.add_participant(meeting, organisation=factories.OrganisationFactory()) for _ in range(3)
+    ]
+    present.presences.create(delegate_name="Alix Roux", arrived_at=meeting.starts_at)
+    scenes.add_proxy(giver, present)
+    assert get_attendance(Organisation, secretary, meeting) == [{row.organisation} for row in rows]
+
+
 def test_coming_meeting_tells_who_has_answered_and_who_holds_a_proxy(board, secretary):
     meeting = scenes.create_meeting(board, "convened", in_days=3)
     silent, giver, replaced = (scenes.add_holder(meeting, name) for name in ("Un", "Deux", "Trois"))

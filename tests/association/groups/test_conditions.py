@@ -1,6 +1,6 @@
 """Tests of the conditions that the lists ask about working groups."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -9,8 +9,9 @@ from association.organisations.models import Organisation
 from association.people.models import Person
 from association.questions.question import Condition
 from cms.backoffice.roles import Role
+from cms.core.dated import today
 from tests import factories
-from tests.association.groups.factories import create_group, create_role
+from tests.association.groups.factories import create_group, create_invitee, create_meeting, create_role
 from tests.association.questions.helpers import ask
 
 
@@ -58,3 +59,19 @@ def test_role_counts_for_each_main_employer_of_the_period(administrator):
     assert [find(during(year)) for year in (2021, 2022, 2023, 2024)] == [set(), {first}, {between}, {last}]
     assert find(NOW) == {last, named}
     assert find(NOW, on=date(2022, 12, 31)) == {first}
+
+
+def test_who_is_in_a_group_and_came_to_none_of_its_meetings_in_a_year(administrator):
+    group, other_group = create_group(), create_group("Sein")
+    _, *missing = people = [create_role(group).person for _ in range(4)]
+    meetings = [
+        (group, 30, "remote"),
+        (group, 30, "excused"),
+        (group, 400, "on_site"),
+        (other_group, 30, "on_site"),
+    ]
+    for person, (host, days, presence) in zip(people, meetings, strict=True):
+        create_invitee(create_meeting(host, today() - timedelta(days=days)), person, presence)
+    values = {"group": [str(group.pk)]}
+    never_came = Condition("group_meeting", values, Period(months=12), is_negated=True)
+    assert ask(Person, administrator, Condition("group", values, NOW), never_came) == set(missing)
