@@ -216,7 +216,7 @@ class InvoiceAddresses(BorneAddresses[Invoice]):
 
     code = "invoice_address"
     label = "Factures envoyées à son adresse"
-    asked_as = "invoice"
+    noun = "une facture envoyée à son adresse"
     model = Invoice
     permissions = (VIEW_PERMISSION,)
     topic = Topic.INVOICES

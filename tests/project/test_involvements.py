@@ -296,13 +296,18 @@ def test_every_kind_shows_a_role_only_rows_and_links_that_it_opens_and_no_secret
 
 
 UNTIL_THE_END = Period(last_day=date(2099, 12, 31))
-#: Where a condition finds more than a record shows: (code, list, role), or None for every role.
+#: The roles to which a condition tells more than the rows of its kind on a record.
 WIDER_CONDITIONS = {
-    # Whoever sends newsletters may address the holders of a seat.
-    ("seat", Person, Role.NEWSLETTER_MANAGER),
-    # A person's record tells attendance among the registrations. See tests/training/test_conditions.py.
-    ("training", Person, None),
+    # Whoever sends newsletters may address the holders of a seat, and those who attended a course.
+    ("seat", Person): {Role.NEWSLETTER_MANAGER},
+    ("training", Person): {Role.NEWSLETTER_MANAGER},
+    # The heading of an organisation's record tells its membership to all its readers.
+    ("membership", Organisation): {Role.DIRECTORY_MANAGER, Role.OBSERVATORY_MANAGER},
 }
+#: The kind that tells the rows of a condition on a record, where the condition's own kind does not.
+TOLD_BY = {("training", Person): "registration"}
+#: The kinds whose row is the record itself or its membership, even when it has nothing to tell.
+STAND_INS = {"switchboard", "unasked_due"}
 
 
 class Questioner:
@@ -325,14 +330,13 @@ class Questioner:
             self.records[key] for key in self.model.objects.filter(condition).values_list("pk", flat=True)
         }
 
-    def ask_for_any_row(self, code):
-        """Return the records that have a row of a criterion, at any date and whatever the defaults."""
+    def ask_for_any_row(self, code, period):
+        """Return the records that have a row of a criterion, whatever the defaults of its qualifiers."""
         criterion = self.askable.get(code)
-        if criterion is None:
+        if criterion is None or (period != EVER and not criterion.is_dated):
             return set()
         values = {each.code: self.get_values(each) for each in criterion.qualifiers if each.default}
-        periods = [EVER, UNTIL_THE_END] if criterion.is_dated else [EVER]
-        return self.ask(*(Condition(code, values, period) for period in periods))
+        return self.ask(Condition(code, values, period))
 
     def get_values(self, qualifier):
         if isinstance(qualifier, Selection):
@@ -365,10 +369,12 @@ class Questioner:
 
     def find_revealed(self, kind, found):
         """Return the records that the condition of a kind has found, and whose row the user may not read."""
-        if any((kind.code, self.model, role) in WIDER_CONDITIONS for role in (self.role, None)):
+        if self.role in WIDER_CONDITIONS.get((kind.code, self.model), ()):
             return set()
-        for each in (kind, *(repeat for repeat in get_all_involvements() if repeat.asked_as == kind.code)):
-            found = found - self.read(each, found)
+        teller = TOLD_BY.get((kind.code, self.model), kind.code)
+        for each in get_all_involvements():
+            if teller in (each.code, each.asked_as):
+                found = found - self.read(each, found)
         return found
 
     def try_every_form(self, kind, tried):
@@ -391,10 +397,13 @@ class Questioner:
         find = cache(self.ask_for_any_row)
         for kind in get_all_involvements():
             is_condition = kind.is_condition(self.answerer.asking)
-            if not (is_condition or kind.get_paths(self.reading)):
+            if kind.code in STAND_INS or not (is_condition or kind.get_paths(self.reading)):
                 continue
-            found = find(kind.asked_as or kind.code)
+            code = kind.asked_as or kind.code
+            found = find(code, EVER)
             if missed := self.find_missed(kind, found):
+                missed -= find(code, UNTIL_THE_END)
+            if missed:
                 yield kind.code, f"misses {missed}"
             if is_condition and kind.code in self.askable:
                 self.try_every_form(kind, tried)
