@@ -42,10 +42,12 @@ class WriteView(WriteMixin, ActionView):
         return self.get_back_url()
 
     def report(self, text: str, message: Correspondence | None = None) -> None:
-        buttons = []
-        if message and self.writer.has_perm(message.read_permission):
-            buttons.append(messages.button(message.get_backoffice_url(), "Suivre l’envoi"))
-        messages.success(self.request, text, buttons=buttons)
+        messages.success(self.request, text, buttons=self.get_report_buttons(message) if message else [])
+
+    def get_report_buttons(self, message: Correspondence) -> list[tuple]:
+        if not self.writer.has_perm(message.read_permission):
+            return []
+        return [messages.button(message.get_backoffice_url(), "Suivre l’envoi")]
 
 
 class CorrespondenceView(WagtailAdminTemplateMixin, TemplateView):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from email.utils import parseaddr, quote
@@ -13,12 +13,15 @@ from django.db import transaction
 from django.db.models.functions import Length
 from django.tasks import task
 from django.utils import timezone
+from django.utils.text import capfirst
 
 from association.correspondence.audiences import Addressee, Audience, get_audience, group_by_mailbox
 from association.correspondence.links import FileLink
 from association.correspondence.models import Correspondence
 from association.correspondence.rules import choose_linked_files, clean_body, starts_with_greeting
 from association.people.models import Person, User
+from cms.backoffice.list_actions.registry import Target
+from cms.backoffice.list_actions.runs import report_targets
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -187,7 +190,8 @@ def queue_message_emails(message_id: int) -> None:
     if message is None or message.pending_keys is None:
         return
     audience = get_audience(message.audience)
-    mailboxes = group_by_mailbox(audience.get_addressees(message.pending_keys, message.roles))
+    everybody = audience.get_addressees(message.pending_keys, message.roles)
+    mailboxes = group_by_mailbox(everybody)
     reached = [addressee for addressees in mailboxes.values() for addressee in addressees]
     message.people.add(*(addressee.person for addressee in reached if addressee.person))
     message.organisations.add(*(addressee.organisation for addressee in reached if addressee.organisation))
@@ -198,7 +202,17 @@ def queue_message_emails(message_id: int) -> None:
         mailer.queue(address, addressees[0], name=name, topics=_get_topics(addressees))
     for address in message.copies:
         mailer.queue(address, is_copy=True, recipient_count=len(mailboxes), first=next(iter(reached), None))
+    report_targets(token=message.key or "", targets=_iter_targets(everybody))
     Correspondence.objects.filter(pk=message_id).update(pending_keys=None)
+
+
+def _iter_targets(addressees: Sequence[Addressee]) -> Iterator[Target]:
+    """Yield the lines of the report that the writer of a message to a list reads."""
+    for addressee in addressees:
+        if record := addressee.person or addressee.organisation:
+            capacity = "" if addressee.label == addressee.name else f" ({addressee.label})"
+            refusal = f"{capfirst(addressee.obstacle)}{capacity}." if addressee.obstacle else ""
+            yield Target(record, refusal, note=f"E-mail préparé{capacity}.")
 
 
 def resume_stalled_messages() -> None:

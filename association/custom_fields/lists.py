@@ -119,13 +119,12 @@ class TagsForm(forms.Form):
 
 
 class TagView(TransitionView):
-    """The action that adds or removes tags, on one record or on a selection."""
+    """The action that adds or removes the tags of one record."""
 
     slug = "etiqueter"
     label = "Étiqueter"
     icon = "tag"
     button_label = "Enregistrer"
-    allows_bulk = True
     form_class = TagsForm
     consequences = ["Les autres étiquettes de la fiche sont conservées."]
     success_message = "étiquettes enregistrées."

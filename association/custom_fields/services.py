@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -26,8 +26,8 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
 
-def get_or_create_field(*, model: type[CustomValuesModel], label: str, kind: str) -> CustomField:
-    """Return the model's field of this name and kind, as `fold_label` compares names, or else create it.
+def find_or_build_field(*, model: type[CustomValuesModel], label: str, kind: str) -> CustomField:
+    """Return the model's field of this name and kind, as `fold_label` compares names, or an unsaved one.
 
     Raises:
         BusinessRuleError: The name is invalid, or is that of a field of another kind.
@@ -35,12 +35,20 @@ def get_or_create_field(*, model: type[CustomValuesModel], label: str, kind: str
     for field in CustomFieldSet(model).all:
         if (fold_label(field.label), field.kind) == (fold_label(label), kind):
             return field
-    values: dict[str, Any] = {"target": model._meta.label_lower, "label": label, "kind": kind}
+    field = CustomField(target=model._meta.label_lower, label=label, kind=kind)
     try:
-        CustomField(**values).full_clean(validate_constraints=False)
+        field.full_clean(validate_constraints=False)
     except ValidationError as error:
         raise BusinessRuleError(f"« {label} » : {error.messages[0]}") from None
-    return CustomField.objects.get_or_create(**values)[0]
+    return field
+
+
+def get_or_create_field(*, model: type[CustomValuesModel], label: str, kind: str) -> CustomField:
+    """Return the field that `find_or_build_field()` gives, once it is saved."""
+    field = find_or_build_field(model=model, label=label, kind=kind)
+    if field.pk:
+        return field
+    return CustomField.objects.get_or_create(target=field.target, label=label, kind=kind)[0]
 
 
 def check_not_erased(record: CustomValuesModel) -> None:

@@ -18,7 +18,7 @@ from association.involvements.registry import Involvement
 from association.questions.answers import Answerer, unite
 from association.questions.question import Condition
 from cms.backoffice.display import EuroColumn
-from cms.backoffice.views.bulk import SELECTION_PARAM
+from cms.backoffice.views.bulk import SHOWN_PARAM
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.views.tables import ExportColumn, RecordTable
 from cms.core.dated import today
@@ -103,7 +103,7 @@ class InvolvementColumnsView(RecordIndexView):
     def export_columns(self) -> list[tuple[str, Any]]:
         """They are only read here for an export of all the columns."""
         own = super().export_columns
-        if not self.is_export or self.request.GET.keys() & {"shown", SELECTION_PARAM}:
+        if not self.is_export or SHOWN_PARAM in self.request.GET:
             return own
         taken = {slugify(heading) for heading, _ in own}
         return own + [(cells.heading, cells) for cells in self.cells if cells.name not in taken]

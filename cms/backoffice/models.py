@@ -135,7 +135,7 @@ class ListActionRun(models.Model):
     #: The list's query string and the posted form, each as {name: [values]}.
     parameters = models.JSONField("critères")
     form_data = models.JSONField("formulaire", default=dict)
-    #: The slug of the registered action. A transition has none, because only its request can do it.
+    #: The slug of the registered action. A transition and « Écrire » have none: they do their own work.
     slug = models.CharField("code", max_length=100, blank=True)
     label = models.CharField("action", max_length=200)
     created_at = models.DateTimeField("lancée le", auto_now_add=True)

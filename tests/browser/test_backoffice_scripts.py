@@ -102,7 +102,7 @@ def test_list_is_filtered_then_its_selection_is_admitted(open_page_as_role, reco
     expect(page.get_by_text("1 résultat")).to_be_visible()
     page.keyboard.press("Escape")
     page.get_by_label("Sélectionner toute la page").check()
-    expect(page.get_by_text("1 ligne sélectionnée")).to_be_visible()
+    page.locator("summary", has_text="Agir sur 1 ligne cochée").click()
     assert find_defects(page) == []
     page.get_by_role("button", name="Admettre").click()
     page.get_by_label("Décision").fill("Conseil d’administration")

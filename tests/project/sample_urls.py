@@ -133,6 +133,7 @@ VALUES = (
         ("/", "task_id"): lambda: get_first_pk(GroupApprovalTask),
         ("/", "task_state_id"): lambda: get_first_pk(TaskState),
         ("/", "action_name"): lambda: "approve",
+        ("/admin/actions/", "pk"): lambda: 1,
         ("/", "session_id"): lambda: get_first_pk(EditingSession),
         ("/", "page_view_restriction_id"): lambda: get_first_pk(PageViewRestriction),
         ("/", "restriction_id"): lambda: get_first_pk(CollectionViewRestriction),

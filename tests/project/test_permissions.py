@@ -38,6 +38,8 @@ PARTS = 3
 #: URLs where even a superuser gets a 404, with the reason.
 NOT_THERE = {
     "/admin/.*/": "catches what is no address of the back office",
+    "/admin/actions/<int:pk>/": "wants a run of one’s own",
+    "/admin/actions/<int:pk>/fichier/": "wants a run of one’s own",
     "/admin/api/": "what Wagtail's own screens ask has addresses below it",
     "/api/v2/documents/find/": "wants a search",
     "/api/v2/images/find/": "wants a search",

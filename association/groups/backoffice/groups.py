@@ -17,8 +17,11 @@ from association.groups.backoffice.meetings import get_meeting_tone
 from association.groups.backoffice.writing import WriteToGroupView
 from association.groups.models import GroupRole, GroupsPage, StatusPeriod, WorkingGroup
 from association.groups.permissions import can_view_meeting_details
+from association.involvements.asking import Period
 from association.organisations.models import Organisation
 from association.people.models import User
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from cms.backoffice.display import StatusColumn, link, link_to_record, status_tag, tone_by
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.views.inspection import (
@@ -60,6 +63,7 @@ STATUS_LABELS = dict(StatusPeriod.Status.choices)
 ROLE_ORDER = {role: rank for rank, role in enumerate(GroupRole.Role.values)}
 #: The number of meetings on the detail page, which is about two years for a busy group.
 MAX_MEETINGS_SHOWN = 12
+ACT_LABEL = "Agir sur ses membres"
 GROUP_FORM_PANELS = [
     MultiFieldPanel(
         [
@@ -147,6 +151,8 @@ class GroupInspectView(RecordInspectView):
             )
         if group.status and user.has_perm("groups.add_groupmeeting"):
             buttons.append(build_form_button("groupmeeting:add", group, "Préparer une réunion", "date"))
+        if group.member_count and user.has_perms(["people.view_person", "groups.view_grouprole"]):
+            buttons.append(build_button(build_members_url(group), ACT_LABEL, "list-ul"))
         return [*buttons, *super().get_action_buttons()]
 
     def get_sections(self):
@@ -198,6 +204,8 @@ class GroupInspectView(RecordInspectView):
         people = TableSection(
             "Personnes du groupe", [*headings, "Actions"] if can_edit else headings, rows, "Personne encore."
         )
+        if current and self.request.user.has_perm("people.view_person"):
+            people.add_link = (ACT_LABEL, build_members_url(self.object))
         if not ended:
             return [people]
         ended.sort(key=lambda row: (row.end_on, row.pk), reverse=True)
@@ -218,11 +226,19 @@ def get_group_roles(group: WorkingGroup) -> list[GroupRole]:
     return ordered
 
 
+def build_members_url(group: WorkingGroup) -> str:
+    """Return the address of the list of the people who are in a group today, where « Agir » acts on them."""
+    return build_list_url("person", Condition("group", {"group": [str(group.pk)]}, Period(is_now=True)))
+
+
 def build_form_button(
     url_name: str, group: WorkingGroup, label: str, icon: str, *, is_primary: bool = False
 ) -> dict[str, str | bool]:
     """Return a button that opens a form with the group preselected."""
-    url = reverse(url_name, query={"group": group.pk})
+    return build_button(reverse(url_name, query={"group": group.pk}), label, icon, is_primary=is_primary)
+
+
+def build_button(url: str, label: str, icon: str, *, is_primary: bool = False) -> dict[str, str | bool]:
     return {"url": url, "label": label, "icon": icon, "is_destructive": False, "is_primary": is_primary}
 
 

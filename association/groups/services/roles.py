@@ -94,6 +94,11 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
                 key=f"groups.added:{row.group_id}:{row.person_id}:{row.role}:{today()}",
             )
 
+    def check_can_end(self, row: GroupRole, on: date) -> None:
+        """Raise the BusinessRuleError that `end()` would."""
+        if row.start_on < max(on, today()):
+            self._validate_end_date(row, on, "early")
+
     def end(self, *, row: GroupRole, on: date, user: User | None = None, **values: object) -> GroupRole:
         """End a role. One that starts today or later, and would not last a day, is deleted."""
         if row.start_on >= max(on, today()):

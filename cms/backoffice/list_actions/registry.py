@@ -64,10 +64,12 @@ class ActionFile:
 
 @dataclass(frozen=True)
 class Undo:
-    """The action of the same list that reverses a run, and the initial values of its form."""
+    """The action that reverses a run, and the initial values of its form."""
 
     slug: str
     initial: dict[str, Any] = field(default_factory=dict)
+    #: The list that has this action and the records of the targets, if it is not that of the run.
+    list_name: str = ""
 
 
 class ListAction:
@@ -85,6 +87,7 @@ class ListAction:
     icon = "check"
     #: The rank in the menu, lowest first.
     order = 100
+    is_in_menu = True
     is_destructive = False
     #: All that the user needs, as "app_label.codename", besides the right to open the list.
     permissions: Sequence[str] = ()

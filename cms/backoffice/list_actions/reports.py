@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import mimetypes
-from typing import Any
+from typing import Any, cast
 
 from django.core.paginator import Page
 from django.db.models import Count, QuerySet
@@ -20,7 +20,7 @@ from wagtail.admin.widgets.button import Button
 from cms.backoffice.display import link_to_record
 from cms.backoffice.link_permissions import can_open_url
 from cms.backoffice.list_actions.previews import Line
-from cms.backoffice.list_actions.registry import find_list_action
+from cms.backoffice.list_actions.registry import ListAction, find_list_action
 from cms.backoffice.list_actions.runs import load_action, stop_run
 from cms.backoffice.models import ListActionLine, ListActionRun
 from cms.backoffice.private_files import NO_STORE_HEADERS, stored_file_response
@@ -56,7 +56,6 @@ class RunView(WagtailAdminTemplateMixin, TemplateView):
 
     request: AuthenticatedRequest
     template_name = "cms/backoffice/lists/action_report.html"
-    header_icon = "check"
 
     @cached_property
     def run(self) -> ListActionRun:
@@ -66,7 +65,8 @@ class RunView(WagtailAdminTemplateMixin, TemplateView):
         return run
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        stop_run(run_id=self.run.pk, reason="Vous l’avez arrêtée.")
+        if self.run.slug:
+            stop_run(run_id=self.run.pk, reason="Vous l’avez arrêtée.")
         return redirect(self.run.get_backoffice_url())
 
     def get_page_title(self) -> str:
@@ -82,11 +82,12 @@ class RunView(WagtailAdminTemplateMixin, TemplateView):
             undo = load_action(self.run).get_undo() if self.run.slug else None
         except BusinessRuleError:
             return None
-        action = find_list_action(self.run.list_name, undo.slug) if undo else None
-        if undo is None or action is None:
+        if undo is None:
             return None
+        list_name = undo.list_name or self.run.list_name
+        action = cast(type[ListAction], find_list_action(list_name, undo.slug))
         initial = {f"{INITIAL_PREFIX}{name}": value for name, value in undo.initial.items()}
-        url = reverse(f"{self.run.list_name}:{undo.slug}_bulk", query={RUN_PARAM: self.run.pk, **initial})
+        url = reverse(f"{list_name}:{undo.slug}_bulk", query={RUN_PARAM: self.run.pk, **initial})
         return Button(action.label, url=url) if can_open_url(url) else None
 
     def get_page(self, lines: QuerySet[ListActionLine]) -> Page:

@@ -79,12 +79,28 @@ def add_pending_lines(run: ListActionRun, records: Iterable[Model]) -> list[List
 @contextmanager
 def acting_in_request(run: ListActionRun) -> Iterator[None]:
     """End a run that only its request can do, such as that of a transition, when the block ends."""
+    stop_abandoned_run.using(run_after=timezone.now() + TAKEOVER_DELAY).enqueue(run.pk)
     reason = UNEXPECTED_ERROR_MESSAGE
     try:
         yield
         reason = ""
     finally:
         stop_run(run_id=run.pk, reason=reason)
+
+
+@resumable
+@task(backend="background")
+def stop_abandoned_run(run_id: int) -> None:
+    stop_run(run_id=run_id, reason="L’action a été interrompue : vérifiez les lignes restantes.")
+
+
+@transaction.atomic
+def report_targets(*, token: str, targets: Iterable[Target]) -> None:
+    """Finish the run, if there is one, of an action that has a task of its own, such as « Écrire »."""
+    run = ListActionRun.objects.select_for_update().filter(token=token, finished_at=None).first()
+    if run:
+        ListActionLine.objects.bulk_create(_build_lines(run, targets, State.DONE), batch_size=1000)
+        stop_run(run_id=run.pk, reason="")
 
 
 def start_run(
@@ -104,7 +120,7 @@ def start_run(
         )
         if run is None:
             return ListActionRun.objects.get(token=token)
-        ListActionLine.objects.bulk_create(_build_lines(run, targets), batch_size=1000)
+        ListActionLine.objects.bulk_create(_build_lines(run, targets, State.PENDING), batch_size=1000)
         run_after = timezone.now() + TAKEOVER_DELAY if is_inline else None
         advance_run.using(run_after=run_after).enqueue(run.pk)
     if is_inline:
@@ -113,9 +129,9 @@ def start_run(
     return run
 
 
-def _build_lines(run: ListActionRun, targets: Iterable[Target]) -> Iterable[ListActionLine]:
+def _build_lines(run: ListActionRun, targets: Iterable[Target], accepted: int) -> Iterator[ListActionLine]:
     for target in targets:
-        state = State.LEFT_OUT if target.refusal else State.PENDING
+        state = State.LEFT_OUT if target.refusal else accepted
         message = target.refusal or target.note
         yield _build_line(run, target.record, key=target.get_key(), state=state, message=message)
 

@@ -115,8 +115,9 @@ class ListActionView(RowsActionView):
 
     def get_records_of_run(self) -> QuerySet:
         """Return the rows that an earlier action of the user did, whether or not they are still listed."""
-        own_runs = ListActionRun.objects.filter(user=self.request.user, list_name=self.viewset.url_namespace)
-        run = get_object_or_404(own_runs, pk=parse_pk(self.request.GET[RUN_PARAM]))
+        run = get_object_or_404(
+            ListActionRun, pk=parse_pk(self.request.GET[RUN_PARAM]), user=self.request.user
+        )
         keys = run.lines.done_for(self.model).values_list(Cast("object_id", BigIntegerField()))
         return self.index.order_queryset(self.index.get_base_queryset().filter(pk__in=keys))
 

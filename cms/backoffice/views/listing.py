@@ -24,6 +24,7 @@ from django.contrib.admin.utils import quote
 from django.db.models import Model, QuerySet
 from django.forms import BoundField
 from django.http import Http404, HttpResponseBase, QueryDict
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
@@ -42,10 +43,11 @@ from cms.backoffice.filters import (
     get_unknown_filter_errors,
     redirect_to_list,
 )
-from cms.backoffice.list_actions.registry import get_list_actions
+from cms.backoffice.list_actions.exporting import MAX_DIRECT_EXPORT_ROWS, Export
+from cms.backoffice.list_actions.registry import find_list_action, get_list_actions
 from cms.backoffice.models import SavedList
 from cms.backoffice.views.base import ViewSetMixin
-from cms.backoffice.views.bulk import SELECTION_PARAM, SHOWN_PARAM, filter_selected
+from cms.backoffice.views.bulk import INITIAL_PREFIX, SELECTION_PARAM, SHOWN_PARAM, filter_selected
 from cms.backoffice.views.tables import ExportColumn, RecordTable
 from cms.documents import exports
 from cms.imports.formats import get_allowed_formats
@@ -187,7 +189,7 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         return buttons + [
             Button(action.label, url=reverse(get_url_name(f"{action.slug}_bulk")))
             for action in get_list_actions(self.viewset.url_namespace)
-            if action.is_allowed(self.request.user, self.model)
+            if action.is_in_menu and action.is_allowed(self.request.user, self.model)
         ]
 
     @cached_property
@@ -260,11 +262,31 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
             return redirect_to_list(self.request)
         if SELECTION_PARAM in self.request.GET:
             queryset = filter_selected(queryset, self.request.GET)
-        headings = [heading for heading, _ in self.export_columns]
-        rows = self.export_rows(queryset)
+        if self.is_too_long_to_export(queryset):
+            return redirect(self.get_long_export_url(spreadsheet_format))
         if SHOWN_PARAM in self.request.GET:
-            count_people_in_source(headings, rows)
-            table = self.get_table(queryset)
+            count_people_in_source(
+                [heading for heading, _ in self.export_columns], self.export_rows(queryset)
+            )
+        return exports.spreadsheet_response(spreadsheet_format, *self.build_export(queryset))
+
+    def is_too_long_to_export(self, queryset: QuerySet) -> bool:
+        has_long_export = find_list_action(self.viewset.url_namespace, Export.slug) is not None
+        return has_long_export and queryset.count() > MAX_DIRECT_EXPORT_ROWS
+
+    def get_long_export_url(self, spreadsheet_format: str) -> str:
+        query = self.request.GET.copy()
+        del query["export"]
+        query[f"{INITIAL_PREFIX}format"] = spreadsheet_format
+        query[f"{INITIAL_PREFIX}shown"] = query.get(SHOWN_PARAM, "")
+        return reverse(self.viewset.get_url_name(f"{Export.slug}_bulk"), query=query)
+
+    def build_export(self, records: Iterable[Model]) -> tuple[str, list[str], Iterator[list]]:
+        """Return the name of the file without its extension, its headings and its rows."""
+        headings = [heading for heading, _ in self.export_columns]
+        rows = self.export_rows(records)
+        if SHOWN_PARAM in self.request.GET:
+            table = self.get_table(records)
             headings = [str(column.label) for column in table.columns.values()]
             rows = table.export_rows()
         day = getattr(self.filters, "day", None)  # Only an AsOfDateFilterSet has this attribute.
@@ -272,9 +294,7 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
             headings.append("À la date du")
             rows = ([*row, day] for row in rows)
         date_suffix = f"au {day:%Y-%m-%d}" if day else f"{timezone.localdate():%Y-%m-%d}"
-        return exports.spreadsheet_response(
-            spreadsheet_format, f"{self.viewset.export_filename} {date_suffix}", headings, rows
-        )
+        return f"{self.viewset.export_filename} {date_suffix}", headings, rows
 
     def export_rows(self, queryset: Iterable[Model]) -> Iterator[list]:
         """Yield the cells of each record, for the columns that the user can export."""

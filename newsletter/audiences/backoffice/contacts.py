@@ -66,6 +66,8 @@ class ContactForm(WagtailAdminModelForm):
 
 
 class ContactTagView(TagView):
+    allows_bulk = True
+
     def can_create_tags(self) -> bool:
         """Let whoever manages the contacts create their tags, which concern no other record."""
         return True
