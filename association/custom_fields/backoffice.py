@@ -12,8 +12,11 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 
 from association.custom_fields import services, uses
+from association.custom_fields.criteria import TAG_CODE
 from association.custom_fields.models import CustomField
 from association.custom_fields.rules import update_choices
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.cleaners import fold_text
@@ -127,8 +130,14 @@ def format_choices(field: CustomField) -> str:
 
 def render_records_link(field: CustomField) -> str:
     """Return the number of records that have a value, with a link to their list."""
-    query = {"tags": field.key} if field.is_tag else {"columns": slugify(field.label)}
-    url = reverse(f"{field.target.partition('.')[2]}:index", query=query)
+    list_name = field.target.partition(".")[2]
+    if field.target == CustomField.Target.CONTACT:
+        query = {"tags": field.key} if field.is_tag else {"columns": slugify(field.label)}
+        url = reverse(f"{list_name}:index", query=query)
+    elif field.is_tag:
+        url = build_list_url(list_name, Condition(TAG_CODE, {TAG_CODE: [field.key]}))
+    else:
+        url = build_list_url(list_name, Condition(field.key), columns=slugify(field.label))
     return format_html('<a href="{}">{}</a>', url, format_count(field.get_records().count(), "fiche"))
 
 

@@ -1,4 +1,4 @@
-"""The college, as a field of organisations and of the people who work at a member."""
+"""What organisations and people have from a membership: a college, a legal entity that is a member."""
 
 from django.db.models import F, Q
 
@@ -8,7 +8,7 @@ from association.membership.models import College, CollegePeriod, Membership
 from association.membership.rules.lifecycle import Status
 from association.organisations.models import Organisation
 from association.people.models import Person
-from association.questions.criteria import Field, register
+from association.questions.criteria import Field, Trait, register
 from cms.core.dated import active_on_q
 
 COLLEGE = Records("college", "Collège", "college", lambda _: College.objects.all(), Q(in_use=True))
@@ -34,5 +34,16 @@ def link_workers(asking: Asking) -> list[Link]:
     return links
 
 
-register(Organisation, Field("le collège", COLLEGE, link_organisations, applies_to_sites=True))
+def link_sites_of_members(asking: Asking) -> list[Link]:
+    members = Membership.objects.active(asking.day).values("organisation")
+    return [Link(Organisation.objects.filter(parent__in=members), "pk")]
+
+
+register(
+    Organisation,
+    Field("le collège", COLLEGE, link_organisations, applies_to_sites=True),
+    Trait(
+        "member_entity", "Entité juridique adhérente", "une entité juridique adhérente", link_sites_of_members
+    ),
+)
 register(Person, Field("le collège", COLLEGE, link_workers))

@@ -14,7 +14,7 @@ from cms.backoffice import first_steps
     rank=50,
     permission="membership.add_membership",
     description="Un seul tableur suffit : organisations, collèges, dates d’adhésion, représentants et "
-    "cotisations. Sans tableur, cliquez sur « Ajouter un adhérent » dans Adhérents › Adhésions.",
+    "cotisations. Sans tableur, cliquez sur « Ajouter un adhérent » dans Adhérents › Organisations.",
 )
 def has_active_memberships() -> bool:
     return Membership.objects.active().exists()

@@ -8,7 +8,7 @@ from association.membership.backoffice import membership_rules as membership_rul
 from association.membership.backoffice.colleges import colleges
 from association.membership.backoffice.memberships import memberships
 from association.membership.backoffice.organisations import organisations
-from association.membership.backoffice.reports import NonMemberFacilitiesReport, TerritoryReport
+from association.membership.backoffice.reports import TerritoryReport
 from association.membership.confirmations.backoffice.confirmations import (
     confirmation_campaign_viewset,
     confirmation_viewset,
@@ -72,4 +72,3 @@ hooks.register("get_references_request_urls", get_references_request_urls)
 hooks.register("get_invoices_awaiting_order_number", get_calls_awaiting_order_number)
 reports.register(TerritoryReport, "adherents-par-college")
 reports.register(YearGridReport, "annee-des-adherents")
-reports.register(NonMemberFacilitiesReport, "autorises-non-adherents")

@@ -40,10 +40,14 @@ CONTACT_DETAILS = (
         clean_phone,
         help="10 chiffres.",
         example="01 99 00 00 00",
-        aliases=("tél", "numéro de téléphone"),
+        aliases=("tél", "numéro de téléphone", "téléphone de l’organisation"),
     ),
     ContactDetail(
-        "email", "Adresse e-mail", clean_email, missing="Non renseignée", aliases=("e-mail", "courriel")
+        "email",
+        "Adresse e-mail",
+        clean_email,
+        missing="Non renseignée",
+        aliases=("e-mail", "courriel", "adresse e-mail de l’organisation"),
     ),
     ContactDetail("website", "Site internet", clean_website),
 )

@@ -5,7 +5,7 @@ from django.db.models.functions import Concat
 
 from association.involvements.asking import Asking, Link
 from association.involvements.qualifiers import Case, Cases, Choices, DateRange, Records, Text
-from association.organisations.models import Department, Organisation, OrganisationType
+from association.organisations.models import Department, Organisation, OrganisationType, TerritorySettings
 from association.questions.criteria import (
     Field,
     Trait,
@@ -42,6 +42,12 @@ def link_named(asking: Asking) -> list[Link]:
 
 def link_positioned(asking: Asking) -> list[Link]:
     return [Link(Organisation.objects.exclude(pk__in=Organisation.objects.without_map_position()), "pk")]
+
+
+def link_regional(asking: Asking) -> list[Link]:
+    """Until the network names its region, every organisation is in it."""
+    region = TerritorySettings.objects.values_list("region", flat=True).first()
+    return [Link(Organisation.objects.filter(Q(department__region=region) if region else Q()), "pk")]
 
 
 STATES = {
@@ -87,6 +93,7 @@ register(
     ),
     Field("le nom", Text("name", "Nom ou sigle", "names"), link_named),
     build_text_field("la commune", "town", "Commune", "city"),
+    Trait("in_region", "Dans la région du réseau", "une adresse dans la région du réseau", link_regional),
     build_text_field("le code postal", "postcode", "Code postal", "postcode"),
     Field("la situation", Cases("state", "Ouverte ou fermée", STATES)),
     Field(

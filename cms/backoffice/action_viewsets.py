@@ -21,12 +21,14 @@ class ActionViewSet(ViewSet):
 
     Attributes:
         index_url_name: The screen to which the breadcrumbs lead.
+        index_label: Its name, if it is not the plural of the model.
         extra_views: Additional views: (URL route, view class, URL name).
     """
 
     name: str  # type: ignore[assignment]
     model: type[Model]
     index_url_name: str
+    index_label = ""
     transitions: Sequence[type[TransitionView]] = ()
     extra_views: Sequence[tuple[str, type[View], str]] = ()
 
@@ -34,7 +36,8 @@ class ActionViewSet(ViewSet):
         return self.model._default_manager.all()
 
     def get_common_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
-        return {"viewset": self, "model": self.model, "index_url_name": self.index_url_name} | kwargs
+        index = {"index_url_name": self.index_url_name, "index_label": self.index_label}
+        return {"viewset": self, "model": self.model} | index | kwargs
 
     def get_urlpatterns(self) -> list[URLPattern]:
         views = [

@@ -121,11 +121,12 @@ MEMBERS = Section(
     "group",
     Subject(
         Screen(
-            "Adhésions",
-            "membership:index",
-            "membership.view_membership",
-            "adhérents membres représentants titulaire suppléant démission radiation "
-            "étiquettes adresses postales publipostage",
+            "Organisations",
+            "organisation:index",
+            "organisations.view_organisation",
+            "adhésions adhérents membres représentants titulaire suppléant démission radiation "
+            "étiquettes adresses postales publipostage hôpital clinique 3C "
+            "établissements autorisés non adhérents sans personne formée",
         ),
         Screen(
             "Par collège et territoire",
@@ -139,7 +140,6 @@ MEMBERS = Section(
             "membership.view_membership",
             "votre année avec le réseau relevé attestation d’adhésion certificat justificatif ARS",
         ),
-        Screen("Établissements autorisés non adhérents", "members_uncovered", "membership.view_membership"),
         Screen("Collèges", "college:index", "membership.view_college"),
         Screen(
             "Ajouter un adhérent",
@@ -150,18 +150,18 @@ MEMBERS = Section(
         ),
         Screen(
             "Écrire aux adhérents",
-            "membership:write",
+            "organisation:write",
             "membership.change_membership",
             "e-mail message à tous",
             is_tab=False,
         ),
         make_import_screen("memberships"),
+        make_import_screen("organisations", "Importer d’autres organisations"),
+        make_import_screen("facilities", "Importer depuis FINESS"),
+        make_import_screen("finess-activites", "Importer les autorisations"),
         make_settings_screen("Règles d’adhésion", "membership.membershiprules"),
     ),
     Subject(
-        Screen(
-            "Organisations", "organisation:index", "organisations.view_organisation", "hôpital clinique 3C"
-        ),
         Screen(
             "Partenariats",
             "partnership:index",
@@ -172,9 +172,7 @@ MEMBERS = Section(
         Screen("Sites associés", "associatedsite:index", "care.view_associatedsite"),
         Screen("Activité déclarée", "declaredactivity:index", "care.view_declaredactivity"),
         Screen("Déploiement du DCC", "dccdeployment:index", "care.view_dccdeployment", "dossier communicant"),
-        make_import_screen("organisations"),
-        make_import_screen("facilities", "Importer depuis FINESS"),
-        make_import_screen("finess-activites", "Importer les autorisations"),
+        label="Partenaires et 3C",
     ),
     Subject(
         Screen(
@@ -305,7 +303,6 @@ TRAINING = Section(
             "Inscriptions", "registration:index", "registration.view_registration", "participants attestation"
         ),
         Screen("Aménagements", "training_needs", "registration.view_registration", "handicap"),
-        Screen("Membres sans personne formée", "training_untrained", "registration.view_registration"),
         Screen(
             "Conditions d’inscription", "signupterms:index", "registration.view_signupterms", "CGV annulation"
         ),

@@ -74,6 +74,7 @@ class ActionView(PermissionCheckedMixin, ConcurrentEditsMixin, WagtailAdminTempl
     email_opening = ""
     template_name = "cms/backoffice/transition.html"
     index_url_name: str | None = None
+    index_label = ""
     inspect_url_name: str | None = None
 
     def get_consequences(self) -> list[str]:
@@ -137,7 +138,8 @@ class ActionView(PermissionCheckedMixin, ConcurrentEditsMixin, WagtailAdminTempl
         return self.label
 
     def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
-        index = {"url": reverse(self.index_url_name), "label": capfirst(self.model._meta.verbose_name_plural)}
+        label = self.index_label or capfirst(self.model._meta.verbose_name_plural)
+        index = {"url": reverse(self.index_url_name), "label": label}
         return [*self.breadcrumbs_items, index, *self.get_extra_breadcrumbs()]
 
     def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
@@ -191,8 +193,6 @@ class TransitionView(BaseObjectMixin, ActionView):
     allows_bulk = False
     #: The view of a selection, if it is not `BulkTransitionView`. It receives this class as `transition`.
     bulk_view_class: type[ActionView] | None = None
-    #: Whether this instance acts for one record of a selection.
-    is_in_bulk = False
     service: Callable[..., object]
     service_argument = ""
     guard: Callable[[Any], object] | None = None

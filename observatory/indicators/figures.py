@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from decimal import Decimal
 from typing import overload
 
@@ -14,6 +14,9 @@ from django.db.models import Max
 from django.urls import reverse
 from django.utils.functional import cached_property
 
+from association.involvements.asking import Period
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from cms.core import precomputed
 from cms.core.french import format_count
 from observatory.activity.rules import MIN_COVERAGE
@@ -306,6 +309,9 @@ class IndicatorFigure:
             return ""
         if screen == "observatory_activity":
             return reverse(screen, query={"du": f"{self.year}-01-01", "au": f"{self.year}-12-31"})
+        if self.indicator.code == "membres.signatures":
+            year = Period(first_day=date(self.year, 1, 1), last_day=date(self.year, 12, 31))
+            return build_list_url("organisation", Condition("signature", period=year))
         return reverse(screen)
 
     def explain_missing(self) -> str:

@@ -66,7 +66,7 @@ def test_back_office_prints_whole_with_its_title_and_without_its_buttons(open_pa
     name = "Centre hospitalier intercommunal des vallées et des coteaux du Midi"
     organisations = [OrganisationFactory(display_name=f"{name} R{rank:02}") for rank in range(40)]
     page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
-    page.goto(reverse("organisation:index"))
+    page.goto(reverse("organisation:index", query={"question": "[]"}))
     printed = print_sheets(page)
     text = "".join(printed)
     assert len(printed) > 1

@@ -49,7 +49,7 @@ def test_formatted_message_is_written_in_both_interfaces(
     write_and_send(lead, assert_accessible, tmp_path)
 
     staff = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
-    staff.goto(live_server.url + reverse("membership:write"))
+    staff.goto(live_server.url + reverse("organisation:write"))
     staff.get_by_label("Suppléants").check()
     staff.get_by_label("Représentants").uncheck()
     expect(staff.get_by_text("aucun contact de ce type")).to_be_visible()

@@ -137,7 +137,7 @@ def sum_measures(s):
 
 #: Maps each indicator code to a function of `Screens` that returns its value, or the two terms of its ratio.
 OF_THIS_YEAR = {
-    "membres.nombre": lambda s: len(s.rows("membership", Statut="Actif")),
+    "membres.nombre": lambda s: len(s.rows("organisation", Adhésion="Actif")),
     "membres.arrivees": lambda s: len(set.difference(*s.moved())),
     "membres.departs": lambda s: len(set.difference(*reversed(s.moved()))),
     "membres.signatures": lambda s: sum(one.signed_on.year == s.year for one in Signature.objects.all()),

@@ -149,7 +149,7 @@ def open_finance_tab(administrator, label: str) -> None:
 
 
 def open_member(administrator, name: str) -> None:
-    open_menu(administrator, "Adhésions")
+    open_menu(administrator, "Organisations")
     administrator.click(name)
 
 
@@ -275,7 +275,7 @@ def accept_transfer(administrator) -> None:
 
 
 def add_member(administrator, newcomer, assert_accessible) -> None:
-    open_menu(administrator, "Adhésions")
+    open_menu(administrator, "Organisations")
     administrator.click("Ajouter un adhérent")
     administrator.page.locator("#id_college").select_option(label="Cliniques")
     administrator.page.locator("#id_last_name").fill(newcomer.last_name)

@@ -52,7 +52,7 @@ def test_guessed_urls_leak_nothing(visitors, method):
 def test_canary_secret_is_readable(sample_data, create_staff_user):
     targets = list(iter_crawl_targets())
     for role, secret, prefix in (
-        (Role.MEMBERSHIP_ADMINISTRATOR, CANARY, "/admin/membership/"),
+        (Role.MEMBERSHIP_ADMINISTRATOR, CANARY, "/admin/organisation/"),
         (Role.GOVERNANCE_SECRETARY, IN_CAMERA, "/admin/meeting/"),
         (Role.TRAINING_MANAGER, SIGNING_UP, "/admin/registration/"),
         (Role.EDITOR_IN_CHIEF, DRAFT, "/admin/referentiels/"),
@@ -65,12 +65,12 @@ def test_canary_secret_is_readable(sample_data, create_staff_user):
 def test_canary_secret_is_found_in_an_export(sample_data, create_staff_user):
     insider = Visitor("anonymous", create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR))
     with skip_rendering():
-        assert check_get(insider, "/admin/membership/", [CANARY])[1] == [CANARY]
+        assert check_get(insider, "/admin/organisation/", [CANARY])[1] == [CANARY]
 
 
 def test_gate_tells_who_is_let_in(sample_data, create_staff_user):
-    assert is_let_in(Visitor("", create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)), "/admin/membership/")
-    assert not is_let_in(Visitor("", create_staff_user(Role.COMMUNICATION_OFFICER)), "/admin/membership/")
+    assert is_let_in(Visitor("", create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)), "/admin/organisation/")
+    assert not is_let_in(Visitor("", create_staff_user(Role.COMMUNICATION_OFFICER)), "/admin/organisation/")
 
 
 def test_canary_change_is_detectable(sample_data, create_staff_user):

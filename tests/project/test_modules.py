@@ -127,7 +127,7 @@ def test_site_with_all_modules_off_has_no_broken_link(superuser, disable_modules
     """Follow the links of the entry pages, then one link to each kind of detail page."""
     disable_modules(*Module)
     links = get_links(superuser, PUBLIC_URLS + PRIVATE_URLS)
-    assert {reverse("modules"), reverse("membership:index"), reverse("espace_organisation")} <= links
+    assert {reverse("modules"), reverse("organisation:index"), reverse("espace_organisation")} <= links
     queue = [(link, "") for link in sorted(links)]
     seen = set()
     broken = []

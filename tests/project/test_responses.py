@@ -48,12 +48,12 @@ def test_denied_request_is_logged_with_account(role, client, create_staff_user, 
     user = create_staff_user(role) if role else UserFactory()
     client.force_login(user)
     with caplog.at_level(logging.INFO):
-        client.get("/admin/membership/")
-    request_fields = {"ip": "127.0.0.1", "method": "GET", "path": "/admin/membership/"}
+        client.get("/admin/organisation/")
+    request_fields = {"ip": "127.0.0.1", "method": "GET", "path": "/admin/organisation/"}
     assert get_denial_logs(caplog) == [{"event": "denied", "account": user.pk} | request_fields]
 
 
 def test_login_redirect_is_not_logged_as_denied(client, caplog):
-    client.get("/admin/membership/")
+    client.get("/admin/organisation/")
     assert get_denial_logs(caplog) == []
-    assert project_settings.LOGIN_URL in client.get("/admin/membership/").headers["Location"]
+    assert project_settings.LOGIN_URL in client.get("/admin/organisation/").headers["Location"]

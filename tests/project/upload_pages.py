@@ -31,7 +31,6 @@ UPLOAD_PAGES = {
     "/admin/meeting/ecrire/<int:pk>/",
     "/admin/meeting/exemplaire-signe/<int:pk>/",
     "/admin/meeting/ordre-du-jour/<int:pk>/",
-    "/admin/membership/ecrire/",
     "/admin/membership/joindre-lettre/<int:pk>/",
     "/admin/membership/sign/<int:pk>/",
     "/admin/organisation/ecrire/",

@@ -18,7 +18,6 @@ from training.charter.backoffice.funders import funders
 from training.charter.backoffice.texts import charter_texts, legal_figures, thresholds
 from training.registration.backoffice import dashboard as dashboard
 from training.registration.backoffice import session_dashboard as session_dashboard
-from training.registration.backoffice import untrained_members as untrained_members
 from training.registration.backoffice.registrations import registrations
 from training.registration.backoffice.terms import terms
 

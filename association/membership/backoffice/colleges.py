@@ -1,18 +1,18 @@
 """Back-office views for colleges, the categories of members defined by the statutes."""
 
-from django.urls import reverse
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
 from wagtail.admin.ui.tables import BooleanColumn, Column, NumberColumn
 
+from association.membership.conditions import IS_ACTIVE, in_college
 from association.membership.models import College
-from association.membership.rules.lifecycle import Status
+from association.questions.lists import build_list_url
 from cms.backoffice.display import link
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_count
 
 
 def link_to_members(college: College) -> str:
-    url = reverse("membership:index", query={"college": college.pk, "status": Status.ACTIVE})
+    url = build_list_url("organisation", IS_ACTIVE, in_college(college.pk))
     return link(format_count(college.member_count, "membre"), url)
 
 

@@ -10,17 +10,21 @@ from django.db.models import Q, QuerySet
 from django.urls import reverse
 
 from association.finance.journal.closing import get_working_year
-from association.membership.backoffice.filters import exclude_represented, filter_contact_problem
+from association.involvements.asking import NOW
 from association.membership.backoffice.requirements import (
     annotate_missing_signatures,
     get_missing_requirements,
 )
+from association.membership.conditions import IS_ACTIVE, having_status
 from association.membership.confirmations.rules import ConfirmationProgress
 from association.membership.dues.rules import DueState
 from association.membership.dues.services.years import get_members_missed_by_call
 from association.membership.models import ChangeProposal, Confirmation, Due, Membership
+from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
 from association.organisations.models import Organisation
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from cms.backoffice import dashboard, overview
 from cms.core.french import format_list
 
@@ -51,6 +55,14 @@ def build_list_panel(
     return dashboard.build_panel(title, records, url, is_urgent, line, max_lines=MAX_PANEL_ITEMS)
 
 
+def build_members_panel(
+    title: str, memberships: QuerySet, *conditions: Condition, line: Callable[..., str] = str
+) -> dashboard.DashboardPanel:
+    """Build a panel that shows the first memberships, and links to the question that finds them all."""
+    url = build_list_url("organisation", *conditions)
+    return dashboard.build_panel(title, memberships, url, False, line, max_lines=MAX_PANEL_ITEMS)
+
+
 def get_organisation_name(record: ChangeProposal | Confirmation) -> str:
     return str(record.organisation)
 
@@ -59,8 +71,8 @@ def get_organisation_name(record: ChangeProposal | Confirmation) -> str:
 def pending_applications_panel(user: User) -> dashboard.DashboardPanel:
     waiting = Membership.objects.filter(status=Status.CANDIDATE).select_related("organisation")
     waiting = waiting.order_by("created_at")
-    return build_list_panel(
-        "Candidatures en attente de décision", waiting, "membership:index", status=Status.CANDIDATE
+    return build_members_panel(
+        "Candidatures en attente de décision", waiting, having_status(Status.CANDIDATE)
     )
 
 
@@ -68,12 +80,11 @@ def pending_applications_panel(user: User) -> dashboard.DashboardPanel:
 def awaiting_signature_panel(user: User) -> dashboard.DashboardPanel:
     waiting = Membership.objects.filter(status=Status.ADMITTED).select_related("organisation")
     waiting = annotate_missing_signatures(waiting).order_by("created_at")
-    return build_list_panel(
+    return build_members_panel(
         "Admis, signatures attendues",
         waiting,
-        "membership:index",
-        describe_missing_requirements,
-        status=Status.ADMITTED,
+        having_status(Status.ADMITTED),
+        line=describe_missing_requirements,
     )
 
 
@@ -86,14 +97,15 @@ def sites_without_parent_panel(user: User) -> dashboard.DashboardPanel:
     memberships = Membership.objects.active().filter(
         organisation__kind=Organisation.Kind.SITE, organisation__parent__isnull=True
     )
-    url = reverse("membership:index", query={"alone": "yes", "status": Status.ACTIVE})
+    is_site = Condition("kind", {"kind": [Organisation.Kind.SITE]})
+    url = build_list_url("organisation", IS_ACTIVE, is_site, Condition("legal_entity", is_negated=True))
     return dashboard.DashboardPanel("Sites membres sans entité juridique", memberships.count(), url)
 
 
 @dashboard.register(permission="organisations.change_organisation", priority=dashboard.Priority.LOW)
 def members_without_coordinates_panel(user: User) -> dashboard.DashboardPanel:
     organisations = Organisation.objects.members().without_map_position()
-    url = reverse("organisation:index", query={"membership": "member", "without_position": "yes"})
+    url = build_list_url("organisation", IS_ACTIVE, Condition("map_position", is_negated=True))
     return dashboard.DashboardPanel("Membres sans position sur la carte", organisations.count(), url)
 
 
@@ -142,34 +154,36 @@ def requested_people_changes_panel(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="membership.change_representative", priority=dashboard.Priority.LOW)
 def unrepresented_members_panel(user: User) -> dashboard.DashboardPanel:
-    members = exclude_represented(Membership.objects.active().select_related("organisation"))
-    query = {"status": Status.ACTIVE, "no_holder": "yes"}
-    return build_list_panel("Membres sans représentant", members, "membership:index", **query)
+    holders = Representative.objects.active().filter(kind=Representative.Kind.HOLDER)
+    members = Membership.objects.active().exclude(organisation__in=holders.values("organisation"))
+    lacks_holder = Condition("representative", {"kind": [Representative.Kind.HOLDER]}, NOW, is_negated=True)
+    return build_members_panel(
+        "Membres sans représentant", members.select_related("organisation"), IS_ACTIVE, lacks_holder
+    )
 
 
 def build_representatives_panel(title: str, problem: str) -> dashboard.DashboardPanel:
-    """Build a panel of the members of which a representative has a problem, a key of CONTACT_PROBLEMS."""
-    members = filter_contact_problem(Membership.objects.active().select_related("organisation"), problem)
-    return build_list_panel(title, members, "membership:index", status=Status.ACTIVE, problem=problem)
+    """Build a panel of the members of which a representative has a problem, a key of PROBLEM_ANNOTATIONS."""
+    terms = Representative.objects.active().with_problem(problem)
+    members = Membership.objects.active().filter(organisation__in=terms.values("organisation"))
+    has_problem = Condition("representative", {"problem": [problem]}, NOW)
+    return build_members_panel(title, members.select_related("organisation"), IS_ACTIVE, has_problem)
 
 
 @dashboard.register(permission="membership.change_representative", priority=dashboard.Priority.LOW)
 @dashboard.until_changed
 def departed_representatives_panel() -> dashboard.DashboardPanel:
-    return build_representatives_panel("Membres dont un représentant est parti", "is_affiliated")
+    return build_representatives_panel("Membres dont un représentant est parti", "no_post")
 
 
 @dashboard.register(permission="membership.change_representative", priority=dashboard.Priority.LOW)
 @dashboard.until_changed
 def representatives_without_email_panel() -> dashboard.DashboardPanel:
-    return build_representatives_panel("Membres dont un représentant n’a pas d’e-mail", "has_email")
+    return build_representatives_panel("Membres dont un représentant n’a pas d’e-mail", "no_email")
 
 
 dashboard.register_quick_link(
     "Ajouter un adhérent", "membership:add", icon="plus", permission="membership.add_membership"
-)
-dashboard.register_quick_link(
-    "Adhésions", "membership:index", icon="group", permission="membership.change_membership"
 )
 dashboard.register_quick_link("Cotisations", "due:index", icon="tag", permission="membership.manage_due")
 dashboard.register_quick_link(
@@ -181,7 +195,7 @@ dashboard.register_quick_link(
 def count_members(today: date) -> overview.Figure:
     members = [Q(pk__in=Membership.objects.active(day)) for day in overview.get_past_months(today)]
     curve = overview.count_each(Membership.objects.all(), members)
-    url = reverse("membership:index", query={"status": Status.ACTIVE})
+    url = build_list_url("organisation", IS_ACTIVE)
     return overview.Figure("Membres", "à ce jour", curve[-1], curve[0], url, curve=curve)
 
 

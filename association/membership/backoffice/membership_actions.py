@@ -1,17 +1,9 @@
 """Membership actions, each a confirmation page that lists the consequences and calls one service."""
 
-from django.db import transaction
-from django.forms import BooleanField
-
 from association.membership.backoffice import membership_forms as forms
 from association.membership.backoffice.requirements import get_missing_requirements
-from association.membership.backoffice.welcome import (
-    MANAGE_DUES_PERMISSION,
-    describe_dues_offer,
-    get_welcome_url,
-)
+from association.membership.backoffice.welcome import get_welcome_url
 from association.membership.joining.services import admissions, signing
-from association.membership.joining.services.admissions import DuesCall
 from association.membership.leaving import services
 from association.membership.models import Membership, MembershipRules
 from association.membership.rules import founding_texts
@@ -127,24 +119,8 @@ class AdmitMemberView(ArrivalView):
     label = "Admettre"
     kind = EventKind.ADMISSION
     form_class = forms.AdmissionForm
-    allows_bulk = True
+    service = staticmethod(admissions.admit)
     success_message = "l’admission est enregistrée."
-
-    def get_form(self, form_class=None):
-        """Ask a selection about the welcome and the dues here, since it has no next screen."""
-        form = super().get_form(form_class)
-        if self.is_in_bulk:
-            form.fields["send_email"] = BooleanField(
-                label="Envoyer l’e-mail de bienvenue",
-                required=False,
-                initial=True,
-                help_text=f"Sauf pour une admission de plus de {admissions.MAX_WELCOME_DELAY_DAYS} jours.",
-            )
-            if self.request.user.has_perm(MANAGE_DUES_PERMISSION):
-                form.fields["call_dues"] = BooleanField(
-                    label="Appeler la cotisation de l’année", required=False
-                )
-        return form
 
     def get_consequences(self):
         if lacking := get_missing_requirements(self.object, Status.ADMITTED):
@@ -156,25 +132,7 @@ class AdmitMemberView(ArrivalView):
                 "L’organisation est admise et devient membre immédiatement.",
                 "Elle apparaît sur le site public, dans la liste et sur la carte.",
             ]
-        if not self.is_in_bulk:
-            return [*sentences, NOTHING_SENT_YET_NOTICE]
-        if signing.get_signing_recipient(self.object) is None:
-            sentences.append("Aucune adresse e-mail n’est connue.")
-        can_call = self.request.user.has_perm(MANAGE_DUES_PERMISSION)
-        if can_call and (offer := admissions.get_dues_offer(self.object)):
-            sentences.append(describe_dues_offer(offer))
-        return sentences
-
-    @transaction.atomic
-    def perform(self, data):
-        user = self.request.user
-        admissions.admit(membership=self.object, on=data["on"], decision=data["decision"], user=user)
-        if self.is_in_bulk:
-            dues_call = DuesCall.FULL if data.get("call_dues") else DuesCall.LATER
-            admissions.welcome(
-                membership=self.object, send_email=data["send_email"], dues_call=dues_call, user=user
-            )
-        return self.object
+        return [*sentences, NOTHING_SENT_YET_NOTICE]
 
 
 class SendLinkView(MembershipTransition):
@@ -185,7 +143,6 @@ class SendLinkView(MembershipTransition):
     permission_required = "sign"
     service = staticmethod(signing.send_signing_link)
     guard = staticmethod(signing.check_awaiting_signatures)
-    allows_bulk = True
     success_message = "un nouveau lien de signature a été créé."
 
     def get_consequences(self):

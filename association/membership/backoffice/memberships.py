@@ -1,4 +1,4 @@
-"""Back-office views for memberships: the list, the notices of the member's page, downloads and deletion."""
+"""Back-office views for memberships: their actions, the notices of a member's page, and downloads."""
 
 from __future__ import annotations
 
@@ -7,21 +7,11 @@ from typing import TYPE_CHECKING
 from django.db.models import Model
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect
-from django.urls import path, reverse
+from django.urls import reverse
 from django.views.generic import View
-from wagtail.admin.ui.tables import Column
+from wagtail.admin.admin_url_finder import ModelAdminURLFinder, register_admin_url_finder
 from wagtail.admin.widgets.button import Button
 
-from association.custom_fields.lists import CustomColumnsMixin
-from association.membership.backoffice.filters import MembershipFilterSet
-from association.membership.backoffice.member_list import (
-    REPRESENTATIVE_COLUMNS,
-    VIEW_DUES_PERMISSION,
-    MemberListView,
-    WriteToMembersView,
-    get_computed_columns,
-    get_unpaid_amount,
-)
 from association.membership.backoffice.membership_actions import (
     MEMBERSHIP_ACTION_VIEWS,
     REPRESENTATION_ENDS_NOTICE,
@@ -45,16 +35,15 @@ from association.membership.rules.lifecycle import Status
 from association.membership.services import deletion
 from association.membership.year_statement.backoffice import YearStatementView
 from cms.backoffice import detail_buttons
-from cms.backoffice.display import StatusColumn, tone_by
-from cms.backoffice.filters import get_as_of_date
+from cms.backoffice.action_viewsets import ActionViewSet
+from cms.backoffice.display import detail_url_names
+from cms.backoffice.link_permissions import READ_PERMISSIONS
 from cms.backoffice.private_files import generated_file_response
-from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
 from cms.backoffice.uploaded_documents import document_response
 from cms.backoffice.views.base import PermissionCheckedMixin
-from cms.backoffice.views.inspection import Notice, RecordInspectView
-from cms.backoffice.viewsets import RecordViewSet
+from cms.backoffice.views.inspection import Notice
 from cms.core.french import format_count, format_list, french_date
 from cms.documents.services import read_document
 
@@ -148,16 +137,23 @@ STATUS_TONES = {
 }
 
 
-class MembershipRedirectView(RecordInspectView):
+class MembershipRedirectView(PermissionCheckedMixin, View):
     """The detail URL of a membership, which leads to the page of its organisation."""
 
-    def get(self, request, *args, **kwargs):
-        return redirect(self.object.get_backoffice_url())
+    model = Membership
+    any_permission_required = READ_PERMISSIONS
+
+    def get(self, request, pk):
+        return redirect(get_object_or_404(Membership, pk=pk).get_backoffice_url())
+
+
+class MembershipURLFinder(ModelAdminURLFinder):
+    edit_url_name = "membership:inspect"
 
 
 def get_membership_notices(membership: Membership, user: User) -> list[Notice]:
     notices = []
-    if user.has_perm(VIEW_DUES_PERMISSION):
+    if user.has_perm("membership.view_due"):
         notices += get_arrears_notices(membership.organisation)
     notices += get_uncalled_notices(membership, user)
     if lacking := get_missing_requirements(membership):
@@ -167,104 +163,35 @@ def get_membership_notices(membership: Membership, user: User) -> list[Notice]:
     return notices
 
 
-def get_college_name(membership: Membership) -> str:
-    return membership.college_name or ""
+class MembershipViewSet(ActionViewSet):
+    """The actions on memberships, which the list of organisations and their pages display."""
 
-
-def get_status_label(membership: Membership) -> str:
-    """Return the label of the status on the date that the list is filtered on."""
-    return Status(membership.status_on).label
-
-
-def get_short_status_label(membership: Membership) -> str:
-    """Return a label of the status that leaves room for the other columns of the list."""
-    labels = {Status.ADMITTED: "À signer", Status.REFUSED: "Refus", Status.RESIGNED: "Démission"}
-    return labels.get(membership.status_on) or get_status_label(membership)
-
-
-def format_missing_requirements(membership: Membership) -> str:
-    requirements = get_missing_requirements(membership)
-    return format_list(requirements) if requirements else ""
-
-
-class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
-    """The membership views. There is no edit form, because every change is an action with its own rules."""
-
+    name = "membership"
     model = Membership
     icon = "group"
-    edit_enabled = False
-    add_label = "Ajouter un adhérent"
-    add_view_class = AddMemberView
-    index_view_class = MemberListView
-    inspect_view_class = MembershipRedirectView
-    write_view_class = WriteToMembersView
-    filterset_class = MembershipFilterSet
-    custom_fields_relation = "organisation"
-    search_fields = ("organisation__search_text",)
-    search_numbers = (Number.reference("S", "signatures"),)
-    search_order = None  # The global search finds a member as an organisation.
-    ordering = ("organisation__display_name", "pk")
+    index_url_name = "organisation:index"
+    index_label = "Organisations"
     transitions = MEMBERSHIP_ACTION_VIEWS
-    history_enabled = False  # The thread of the organisation has the changes of its memberships.
     extra_views = [
+        ("new/", AddMemberView, "add"),
+        ("inspect/<int:pk>/", MembershipRedirectView, "inspect"),
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
         ("accueillir/<int:pk>/", WelcomeView, "welcome"),
         ("annee/<int:pk>/", YearStatementView, "year"),
         ("lien/<int:pk>/", SendPageLinkView, "page_link"),
+        ("scan/<int:pk>/", SignatureScanView, "scan"),
+        ("lettre/<int:pk>/", ResignationLetterView, "resignation_letter"),
+        ("preuve/<int:pk>/", SignatureProofView, "proof"),
     ]
-    form_fields = []
-    list_display = [
-        "organisation",
-        Column("college_short_name", label="Collège", sort_key="college_order", classname="bo-wide"),
-        StatusColumn(
-            "status_on",
-            label="Statut",
-            accessor=get_short_status_label,
-            sort_key="status_on",
-            tone=tone_by("status_on", **STATUS_TONES),
-        ),
-        Column(
-            "lacking", label="Éléments manquants", accessor=format_missing_requirements, classname="bo-wide"
-        ),
-    ]
-    export = [
-        ("Référence", "organisation.reference"),
-        ("Organisation", "organisation.display_name"),
-        ("N° FINESS", "organisation.finess"),
-        ("Adresse", "organisation.street"),
-        ("Complément", "organisation.address_extra"),
-        ("Code postal", "organisation.postcode"),
-        ("Commune", "organisation.city"),
-        ("Département", "organisation.department_id"),
-        ("Collège", get_college_name),
-        ("Statut", get_status_label),
-        ("Membre depuis le", "active_from"),
-        ("Jusqu’au", "last_day"),
-        ("Éléments manquants", format_missing_requirements),
-        ("Entrée par le réseau", "territorial_network"),
-        ("Type", "organisation.type"),
-        ("Adresse e-mail de l’organisation", "organisation.email"),
-        ("Téléphone de l’organisation", "organisation.phone"),
-        *REPRESENTATIVE_COLUMNS,
-        ("Reste dû", get_unpaid_amount, VIEW_DUES_PERMISSION),
-    ]
-
-    def get_export_columns(self, user):
-        return [*super().get_export_columns(user), *get_computed_columns(user)]
 
     def get_queryset(self, request):
-        day = get_as_of_date(request)
         rows = Membership.objects.select_related("organisation__type", "resignation")
-        rows = rows.with_college(day).with_status(day)
-        return annotate_missing_signatures(rows.exclude(status_on=None), day)
+        return annotate_missing_signatures(rows.with_college())
 
-    def get_urlpatterns(self):
-        scan = path("scan/<int:pk>/", self.construct_view(SignatureScanView), name="scan")
-        letter = path(
-            "lettre/<int:pk>/", self.construct_view(ResignationLetterView), name="resignation_letter"
-        )
-        proof = path("preuve/<int:pk>/", self.construct_view(SignatureProofView), name="proof")
-        return [*super().get_urlpatterns(), scan, letter, proof]
+    def on_register(self):
+        super().on_register()
+        detail_url_names[Membership] = "membership:inspect"
+        register_admin_url_finder(Membership, MembershipURLFinder)
 
 
 memberships = MembershipViewSet()

@@ -10,12 +10,12 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.timezone import localdate
 
-from association.correspondence.entry_points import ListWriteView, RecordWriteView
+from association.correspondence.entry_points import RecordWriteView
 from association.correspondence.note_views import NOTE_VIEWS, NoteBoxMixin
 from association.involvements.events import EventKind
 from association.life_events.models import LifeEvent
 from association.life_events.registry import get_event_type
-from association.membership.backoffice.filters import MemberOrganisationFilterSet
+from association.membership.backoffice import organisation_columns
 from association.membership.backoffice.membership_actions import (
     RECORD_KEEPING_VIEWS,
     AddMemberView,
@@ -26,6 +26,7 @@ from association.membership.backoffice.memberships import (
     get_membership_notices,
 )
 from association.membership.backoffice.memberships import memberships as membership_viewset
+from association.membership.backoffice.organisation_list import OrganisationListView, WriteToOrganisationsView
 from association.membership.backoffice.requirements import annotate_missing_signatures
 from association.membership.involvements import offer_event
 from association.membership.mail_audiences import MEMBERS
@@ -56,7 +57,6 @@ if TYPE_CHECKING:
     from association.organisations.models import Organisation
 
 
-STATUS_LABELS = dict(Status.choices)
 #: Under the name of a hospital, « Actif » or « Suspendu » alone would read as the state of its activity.
 STANDINGS = {Status.ACTIVE: "Adhérent", Status.SUSPENDED: "Adhésion suspendue"}
 #: The label and the icon of each event that the menu of a member names.
@@ -64,10 +64,6 @@ EVENT_SHORTCUTS = {
     EventKind.DIRECTOR: ("Changer de direction", "user"),
     EventKind.LEAVING: ("Fin d’adhésion", "logout"),
 }
-
-
-def get_membership_status_label(organisation: Organisation) -> str:
-    return STATUS_LABELS.get(organisation.membership_status, "")
 
 
 def get_last_confirmation_date(organisation: Organisation) -> date | str:
@@ -181,10 +177,6 @@ class MemberOrganisationInspectView(NoteBoxMixin, OrganisationInspectView):
         return FieldsSection("Adhésion", [(label, display_value(value)) for label, value in rows if value])
 
 
-class WriteToOrganisationsView(ListWriteView):
-    audience = MEMBERS
-
-
 class WriteToOrganisationView(RecordWriteView):
     audience = MEMBERS
 
@@ -193,28 +185,25 @@ class MemberOrganisationViewSet(OrganisationViewSet):
     write_view_class = WriteToOrganisationsView
     record_write_view_class = WriteToOrganisationView
     extra_views = [*OrganisationViewSet.extra_views, *NOTE_VIEWS]
+    index_view_class = OrganisationListView
     inspect_view_class = MemberOrganisationInspectView
-    filterset_class = MemberOrganisationFilterSet
     search_numbers = (*OrganisationViewSet.search_numbers, Number.reference("S", "memberships__signatures"))
     list_display = [
         *OrganisationViewSet.list_display,
         StatusColumn(
             "membership_status",
             label="Adhésion",
-            accessor=get_membership_status_label,
+            accessor=organisation_columns.get_short_status_label,
+            sort_key="membership_status",
             tone=tone_by("membership_status", **STATUS_TONES),
         ),
     ]
-    export = [*OrganisationViewSet.export, ("Adhésion", get_membership_status_label)]
+    export = [*OrganisationViewSet.export, *organisation_columns.MEMBERSHIP_EXPORT]
 
     def get_queryset(self, request):
-        memberships = Membership.objects.with_status(get_as_of_date(request))
-        current = memberships.filter(organisation=OuterRef("pk"), status_on__in=Status.open())
-        return (
-            super()
-            .get_queryset(request)
-            .annotate(membership_status=Subquery(current.values("status_on")[:1]))
-        )
+        memberships = organisation_columns.select_memberships(get_as_of_date(request))
+        statuses = memberships.filter(organisation=OuterRef("pk")).values("status_on")
+        return super().get_queryset(request).annotate(membership_status=Subquery(statuses[:1]))
 
 
 organisations = MemberOrganisationViewSet()

@@ -6,13 +6,12 @@ from datetime import date
 
 from dateutil.relativedelta import relativedelta
 from django import forms
-from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse
 from django.utils.functional import cached_property
 
 from association.membership.models import College, Membership
 from association.membership.rules.member_counts import MemberComparison, MemberSnapshot
-from association.organisations.models import Department, Organisation, TerritorySettings, TreatmentLicence
+from association.organisations.models import Department
 from association.organisations.territory import department_codes
 from cms.backoffice.fields import DateField
 from cms.backoffice.reports import ReportView
@@ -182,97 +181,3 @@ def _describe_member(member: MemberSnapshot) -> dict[str, str]:
         "url": reverse("organisation:inspect", args=[member.organisation]),
         "where": ", ".join(part for part in (member.college, member.department) if part),
     }
-
-
-COVERED = "Couvert par son entité juridique"
-NOT_MEMBER = "Non adhérent"
-
-
-def get_non_member_facilities(on: date) -> QuerySet[Organisation]:
-    """Return the territory's authorised or associated facilities that are not members on a date.
-
-    They are annotated with `covered` (their legal entity is a member on that date) and `licensed` (a dated
-    treatment licence is in force).
-    """
-    members = Membership.objects.active(on)
-    settings = TerritorySettings.objects.first()
-    organisations = (
-        Organisation.objects.open(on)
-        .authorised(on)
-        .exclude(Exists(members.filter(organisation=OuterRef("pk"))))
-    )
-    if settings and settings.region_id:
-        organisations = organisations.filter(department__region=settings.region_id)
-    return (
-        organisations.annotate(
-            covered=Exists(members.filter(organisation=OuterRef("parent"))),
-            licensed=Exists(TreatmentLicence.objects.active(on).filter(organisation=OuterRef("pk"))),
-        )
-        .select_related("parent", "type")
-        .order_by("department", "search_text", "pk")
-        .defer("notes", "search_text")
-    )
-
-
-def _format_place(site: Organisation) -> str:
-    department = f"({site.department_id})" if site.department_id else ""
-    return " ".join(part for part in (site.town, department) if part)
-
-
-class NonMemberFacilitiesReport(DatedReportView):
-    """The authorised facilities that are not members, which the network could still invite (D12)."""
-
-    page_title = "Établissements autorisés non adhérents"
-    template_name = "association/membership/backoffice/uncovered_report.html"
-    url_name = "members_uncovered"
-    header_icon = "home"
-    tables = {"etablissements": ("Établissements autorisés non adhérents", "rows")}
-
-    def rows(self):
-        headings = [
-            "Référence", "N° FINESS", "Établissement", "Statut en cancérologie", "Autorisation datée",
-            "Commune", "Département", "Téléphone", "Adresse e-mail", "Entité juridique", "Situation",
-        ]  # fmt: skip
-        rows = [
-            [
-                org.reference,
-                org.finess,
-                str(org),
-                get_cancer_status_label(org),
-                org.licensed,
-                org.town,
-                org.department_id,
-                org.phone,
-                org.email,
-                str(org.parent or ""),
-                COVERED if org.covered else NOT_MEMBER,
-            ]
-            for org in get_non_member_facilities(self.day)
-        ]
-        return headings, rows
-
-    def get_context_data(self, **kwargs):
-        lines = [
-            {
-                "name": str(site),
-                "url": reverse("organisation:inspect", args=[site.pk]),
-                "status": get_cancer_status_label(site),
-                "place": _format_place(site),
-                "phone": site.phone,
-                "email": site.email,
-                "parent": str(site.parent or ""),
-                "covered": site.covered,
-            }
-            for site in get_non_member_facilities(self.day)
-        ]
-        return super().get_context_data(**kwargs) | {
-            "alone": [line for line in lines if not line["covered"]],
-            "covered": [line for line in lines if line["covered"]],
-        }
-
-
-def get_cancer_status_label(facility: Organisation) -> str:
-    """Return the label for authorised if a licence is in force, or else the recorded cancer status."""
-    if facility.licensed:
-        return Organisation.CancerStatus.AUTHORISED.label
-    return facility.get_cancer_status_display()

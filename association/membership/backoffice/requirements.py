@@ -23,13 +23,13 @@ def build_lacks_filter(kind: str, on: date | None = None) -> Q:
 
 
 def annotate_missing_signatures(
-    memberships: QuerySet[Membership], on: date | None = None
+    memberships: QuerySet[Membership], on: date | None = None, rules: MembershipRules | None = None
 ) -> QuerySet[Membership]:
     """Annotate `lacks_<kind>` for each required text: true if it was not signed by `on`, or at all.
 
     `has_texts` says whether the network has any text to sign.
     """
-    required = MembershipRules.current().required_texts
+    required = (rules or MembershipRules.current()).required_texts
     return memberships.annotate(
         has_texts=Exists(FoundingText.objects.all()),
         **{f"lacks_{kind}": ~_build_is_signed(kind, on) for kind in required},

@@ -41,6 +41,7 @@ class ChangeProposals(MembershipInvolvement[ChangeProposal]):
     code = "change_proposal"
     label = "Propositions de modification"
     noun = "une proposition de modification"
+    current_words = "à examiner"
     qualifiers = (Choices("state", "Statut", "state", ChangeProposal.State.choices),)
     model = ChangeProposal
     permissions = ("membership.view_changeproposal",)
@@ -76,6 +77,7 @@ class Confirmations(MembershipInvolvement[Confirmation]):
     code = "confirmation"
     label = "Confirmations annuelles"
     noun = "une demande de confirmation annuelle"
+    current_words = "en attente"
     past_values = {"answer": ["answered", "silent", "exact"]}
     qualifiers = (
         Cases("answer", "Réponse", ANSWERS),

@@ -103,6 +103,7 @@ class SigningLinks(MembershipInvolvement[SigningLink]):
     code = "signing_link"
     label = "Liens de signature"
     noun = "une demande de signature"
+    current_words = "en attente"
     qualifiers = (Records("text", "Texte à signer", "campaign__text", lambda _: FoundingText.objects.all()),)
     model = SigningLink
     permissions = (SIGN_PERMISSION,)

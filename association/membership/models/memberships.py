@@ -1,7 +1,6 @@
 """Memberships, their events, and the periods that they spend in each college."""
 
 from datetime import date
-from decimal import Decimal
 
 from django.db import models
 from django.db.models import F, Q
@@ -51,8 +50,7 @@ class Membership(ExclusiveEndMixin, models.Model):
     created_at = models.DateTimeField("saisie le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
-    # Annotations of the back office's lists.
-    amount_owed: Decimal
+    # An annotation of annotate_missing_signatures().
     has_texts: bool
 
     exclusive_end_field = "ended_on"

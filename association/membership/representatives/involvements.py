@@ -20,19 +20,17 @@ from association.membership.representatives.outcomes import (
     POST_END_OUTCOMES,
     EndWithMembership,
 )
-from association.membership.representatives.querysets import CONTACT_PROBLEMS
+from association.membership.representatives.querysets import CONTACT_PROBLEMS, PROBLEM_ANNOTATIONS
 from cms.backoffice.display import Tone, link_to_record, mailto, phone_link, status_tag
 
 
 def build_problem_filter(problem: str, asking: Asking) -> Q:
-    """Return the filter for the terms that have a problem, given as a key of CONTACT_PROBLEMS."""
-    terms = Representative.objects.with_contact(asking.day).filter(Q((problem, False)))
-    return Q(pk__in=terms.values("pk"))
+    return Q(pk__in=Representative.objects.with_problem(problem, asking.day).values("pk"))
 
 
 PROBLEMS = {
-    "no_email": Case(CONTACT_PROBLEMS["has_email"], partial(build_problem_filter, "has_email")),
-    "no_post": Case(CONTACT_PROBLEMS["is_affiliated"], partial(build_problem_filter, "is_affiliated")),
+    problem: Case(CONTACT_PROBLEMS[annotation], partial(build_problem_filter, problem))
+    for problem, annotation in PROBLEM_ANNOTATIONS.items()
 }
 
 
@@ -42,7 +40,7 @@ class Representatives(Involvement[Representative]):
     carries_vote = True
     logged_as = ("membership.designate", "membership.end_representative")
     label = "Représentants"
-    noun = "une désignation de représentant"
+    noun = "un mandat de représentant"
     is_link = True
     link_labels = {
         PERSON: "Représentants des organisations qui…",

@@ -16,6 +16,8 @@ if TYPE_CHECKING:
 
 #: What is wrong with a representative when each annotation of `with_contact()` is false.
 CONTACT_PROBLEMS = {"has_email": "Sans adresse e-mail", "is_affiliated": "N’y exerce pas"}
+#: The same annotations, by the code that a condition gives to the problem.
+PROBLEM_ANNOTATIONS = {"no_email": "has_email", "no_post": "is_affiliated"}
 
 
 class RepresentativeQuerySet(DatedQuerySet):
@@ -34,6 +36,10 @@ class RepresentativeQuerySet(DatedQuerySet):
 
     def for_person(self, person: Person | int) -> Self:
         return self.filter(person=person)
+
+    def with_problem(self, problem: str, on: date | None = None) -> Self:
+        """Filter to the terms that have a problem, given as a key of PROBLEM_ANNOTATIONS."""
+        return self.with_contact(on).filter(Q((PROBLEM_ANNOTATIONS[problem], False)))
 
     def with_contact(self, on: date | None = None) -> Self:
         """Annotate `has_email`, and `is_affiliated` (with the organisation or one of its sites)."""

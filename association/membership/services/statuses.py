@@ -54,7 +54,7 @@ def explain_not_member(organisation: Organisation, on: date) -> str:
         return (
             f"{refusal} : son admission est enregistrée, mais pas la signature des textes fondateurs. Sur sa "
             "fiche, cliquez sur « Enregistrer une signature ». Si vos statuts n’en exigent pas, décochez ces "
-            "textes dans Adhérents › Adhésions › Règles d’adhésion."
+            "textes dans Adhérents › Organisations › Règles d’adhésion."
         )
     if membership.active_from and on < membership.active_from:
         return f"{refusal} : son adhésion commence le {membership.active_from:%d/%m/%Y}."

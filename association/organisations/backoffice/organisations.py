@@ -19,7 +19,6 @@ from association.custom_fields.lists import CustomColumnsMixin, TagView
 from association.involvements.backoffice import StoryMixin
 from association.involvements.revert_view import RevertViewSet
 from association.organisations.backoffice.closures import ClosureView
-from association.organisations.backoffice.filters import OrganisationFilterSet
 from association.organisations.contact_details import CONTACT_DETAILS
 from association.organisations.forms import OrderYearMixin
 from association.organisations.models import Department, Organisation
@@ -31,6 +30,7 @@ from association.questions.lists import QuestionIndexView
 from cms.backoffice import detail_buttons
 from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import link_to_record, mailto, phone_link
+from cms.backoffice.filters import AsOfDateFilterSet
 from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
@@ -230,7 +230,7 @@ TRACKING_FIELDS = [
 
 
 class OrganisationInspectView(StoryMixin, RecordInspectView):
-    """The detail page of an organisation. The menu opens the list view of association.membership."""
+    """The detail page of an organisation. association.membership extends it."""
 
     tracking_fields = TRACKING_FIELDS
 
@@ -300,6 +300,8 @@ def get_legal_entity(organisation: Organisation) -> Organisation | str | None:
 
 
 LINKED_FACTS = {"phone": ("Téléphone", format_phone_link), "email": ("Adresse e-mail", format_email_link)}
+#: The list also has the details of the representative.
+CONTACT_HEADINGS = {"phone": "Téléphone de l’organisation", "email": "Adresse e-mail de l’organisation"}
 CONTACT_FACTS = [LINKED_FACTS.get(name, name) for name in CONTACT_FIELD_NAMES]
 IDENTITY_FACTS = [
     "display_name",
@@ -317,7 +319,7 @@ class OrganisationViewSet(CustomColumnsMixin, RevertViewSet):
     add_label = "Ajouter une organisation"
     index_view_class = QuestionIndexView
     inspect_view_class = OrganisationInspectView
-    filterset_class = OrganisationFilterSet
+    filterset_class = AsOfDateFilterSet
     transitions = [TagView, ClosureView]
     extra_views: Sequence[tuple[str, type, str]] = [
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
@@ -363,7 +365,7 @@ class OrganisationViewSet(CustomColumnsMixin, RevertViewSet):
         ("Département", "department_id"),
         ("Latitude", "latitude"),
         ("Longitude", "longitude"),
-        *((detail.label, detail.name) for detail in CONTACT_DETAILS),
+        *((CONTACT_HEADINGS.get(detail.name, detail.label), detail.name) for detail in CONTACT_DETAILS),
         ("Fermée le", "closed_on"),
         ("Activité suspendue à partir du", "suspended_from"),
         ("Reprise le", "suspended_until"),

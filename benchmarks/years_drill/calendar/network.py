@@ -126,7 +126,7 @@ def write_to_members(drill: Drill) -> None:
     get_memory(drill).attachments[subject] = file.content
     message = {"subject": subject, "attachments": file, "copies": drill.values.email()}
     secretary = drill.as_role(Role.MEMBERSHIP_ADMINISTRATOR)
-    page = secretary.submit(url("membership:write"), message, button="Envoyer")
+    page = secretary.submit(url("organisation:write"), message, button="Envoyer")
     if not page.has_acted:
         secretary.submit(page, button="Envoyer")
 

@@ -262,7 +262,6 @@ class BulkTransitionView(RowsActionView):
         """Return the transition's view for a record, which it reads again from the database."""
         view = self.transition(**self.viewset.construct_view(self.transition).view_initkwargs)
         view.shows_success_message = False
-        view.is_in_bulk = True
         view.setup(self.record_request, pk=pk)
         return view
 

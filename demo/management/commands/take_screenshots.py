@@ -33,7 +33,7 @@ def get_back_office_urls() -> dict[str, str]:
     news = NewsPage.objects.live().latest("first_published_at")
     return {
         "home": reverse("wagtailadmin_home"),
-        "list": reverse("membership:index"),
+        "list": reverse("organisation:index"),
         "news": reverse("wagtailadmin_pages:edit", args=[news.pk]),
         "newsletter": reverse("newsletter:inspect", args=[Newsletter.objects.earliest("pk").pk]),
         "membership": Membership.objects.earliest("pk").get_backoffice_url(),

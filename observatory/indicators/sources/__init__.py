@@ -78,7 +78,7 @@ INDICATOR_SOURCES = {
     "membres.nombre": IndicatorSource(association_life.count_members, "members_by_territory"),
     "membres.arrivees": IndicatorSource(association_life.count_new_members, "members_by_territory"),
     "membres.departs": IndicatorSource(association_life.count_departed_members, "members_by_territory"),
-    "membres.signatures": IndicatorSource(association_life.count_signatures, "membership:index"),
+    "membres.signatures": IndicatorSource(association_life.count_signatures, "organisation:index"),
     "membres.cotisations": IndicatorSource(association_life.get_dues_paid_ratio, "due:index", is_dated=False),
     "instances.seances": IndicatorSource(association_life.count_held_meetings, "meeting:index"),
     "instances.quorum": IndicatorSource(

@@ -59,7 +59,10 @@ def test_only_those_who_may_change_records_write_to_them(
     writer = staff_client(writer_role)
     reader = Client()
     reader.force_login(create_staff_user(reader_role))
-    screens = [(name, reverse(f"{name}:index"), reverse(f"{name}:write")) for name in lists]
+    queries = {"organisation": {"question": "[]"}}
+    screens = [
+        (name, reverse(f"{name}:index", query=queries.get(name)), reverse(f"{name}:write")) for name in lists
+    ]
     for name in details:
         args = [records[name].pk]
         page_url = reverse(f"{name}:inspect", args=args)

@@ -16,7 +16,7 @@ from tests.association.correspondence.helpers import send
 
 pytestmark = pytest.mark.django_db
 
-URL = reverse_lazy("membership:write")
+URL = reverse_lazy("organisation:write")
 MESSAGE = {"subject": "Assemblée", "body": "<p>Mon long texte</p>", "roles": "holder"}
 
 

@@ -20,6 +20,7 @@ from association.people.personal_data import anonymise_person
 from association.privacy.services.erasure import erase_person
 from association.privacy.services.export import as_json
 from association.privacy.services.subjects import build_subject
+from association.questions.lists import build_list_url
 from association.questions.question import Condition, Group, dump_question
 from cms.backoffice.models import SavedList
 from cms.backoffice.roles import Role
@@ -29,6 +30,7 @@ from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
 from cms.imports.undo import undo
 from newsletter.audiences.criteria import build_segment_filter, get_criteria_labels, get_criteria_values
+from newsletter.audiences.models import Contact
 from newsletter.audiences.services.recipients import format_conditions, format_footer_reason
 from tests import factories
 from tests.cms.imports.helpers import upload
@@ -115,29 +117,30 @@ def test_form_validates_saves_and_logs_values(manager):
     assert AuditEntry.objects.for_instance(person).latest("pk").values["GHT"] == ["", "Nord"]
 
 
-def test_filters_select_matching_records(manager, keys, hospital):
-    other = factories.OrganisationFactory(custom_values={keys.number: "9", keys.date: "2025-01-01"})
+def test_filters_select_matching_contacts(admin_client):
+    keys = create_fields(Contact)
+    anne = Contact.objects.create(address="anne@presse.invalid", custom_values=keys.values)
+    values = {keys.number: "9", keys.date: "2025-01-01"}
+    other = Contact.objects.create(address="paul@presse.invalid", custom_values=values)
     for name, value, expected in [
-        ("tags", keys.tag, hospital),
-        (keys.text, "hélène", hospital),
-        (f"{keys.number}_min", "100", hospital),
+        ("tags", keys.tag, anne),
+        (keys.text, "hélène", anne),
+        (f"{keys.number}_min", "100", anne),
         (f"{keys.number}_max", "9", other),
         (f"{keys.date}_min", "01/01/2025", other),
-        (keys.yes_no, "non", hospital),
-        (keys.choice, "N", hospital),
+        (keys.yes_no, "non", anne),
+        (keys.choice, "N", anne),
         (keys.choice, "(vide)", other),
     ]:
-        response = manager.get(reverse("organisation:index_results"), {name: value})
+        response = admin_client.get(reverse("contact:index_results"), {name: value})
         assert list(response.context["object_list"]) == [expected], name
 
 
 def test_export_has_custom_columns(manager, hospital):
     CustomField.objects.create(label="Commune")
-    headings, row = (
-        manager.get(reverse("organisation:index"), {"export": "csv"}).getvalue().decode().splitlines()
-    )
-    assert headings.endswith(";".join([*DESCRIPTION, "Commune (champ personnalisé)"]))
-    assert row.endswith(";".join([*DESCRIPTION.values(), ""]))
+    headings, row = manager.get(build_list_url("organisation", export="csv")).getvalue().decode().splitlines()
+    assert ";".join([*DESCRIPTION, "Commune (champ personnalisé)"]) in headings
+    assert ";".join([*DESCRIPTION.values(), ""]) in row
 
 
 @pytest.mark.parametrize("model", [Organisation, Person])
@@ -145,7 +148,7 @@ def test_list_query_count_is_independent_of_field_count(manager, model):
     def count_queries():
         with CaptureQueriesContext(connection) as queries:
             response = manager.get(
-                reverse(f"{model._meta.model_name}:index"), {"columns": [f"champ-{n}" for n in range(20)]}
+                build_list_url(model._meta.model_name, columns=[f"champ-{n}" for n in range(20)])
             )
         return len(queries), response.text.count(">valeur<")
 

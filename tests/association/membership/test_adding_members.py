@@ -19,6 +19,7 @@ from cms.mail.models import Message
 from tests import factories
 from tests.association.finance.factories import set_finance_settings
 from tests.association.membership.dues_factories import create_called_due, create_rate
+from tests.association.membership.rows import create_membership
 from tests.factories import today
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("blank_invoices")]
@@ -110,12 +111,30 @@ def test_member_admitted_after_the_call_says_so_until_it_is_called():
 
 def test_selection_is_asked_about_the_welcome_and_the_dues_in_its_own_form(backoffice_client):
     set_finance_settings()
+    factories.OrganisationFactory()
+    factories.create_member()
     candidate = factories.create_candidate(factories.OrganisationFactory(email="direction@apt.invalid"))
     create_rate(candidate.college_periods.get().college, year=today().year)
-    data = {"selected": candidate.pk, "on": f"{today():%d/%m/%Y}", "call_dues": "on"}
-    backoffice_client.post(reverse("membership:admit_bulk"), data)
+    url = reverse("organisation:admettre_bulk", query={"question": "[]"})
+    data = {"on": f"{today():%d/%m/%Y}", "call_dues": "on"}
+    preview = backoffice_client.post(url, data).context["preview"]
+    assert [target.record for target in preview.accepted] == [candidate.organisation]
+    assert len(preview.left_out) == 2
+    backoffice_client.post(url, data | {"previewed": preview.digest, "token": "once"})
     assert candidate.dues.get().invoice
     assert not Message.objects.filter(kind="membership.welcome").exists()
+
+
+def test_signing_links_go_to_the_admitted_rows_that_have_an_address(backoffice_client):
+    factories.create_founding_texts()
+    MembershipRules.objects.update_or_create(defaults={"required_texts": factories.REQUIRED_TEXTS})
+    reachable = create_membership("admitted", email="direction@apt.invalid")
+    create_membership("admitted", email="")
+    url = reverse("organisation:lien-de-signature_bulk", query={"question": "[]"})
+    preview = backoffice_client.get(url).context["preview"]
+    assert [target.refusal for target in preview.left_out] == ["Aucune adresse e-mail n’est connue."]
+    backoffice_client.post(url, {"previewed": preview.digest, "token": "once"})
+    assert reachable.signing_links.get().email == "direction@apt.invalid"
 
 
 def upgrade():

@@ -11,12 +11,10 @@ from PIL import Image
 from association.membership.models import Signature
 from association.membership.services import memberships
 from cms.backoffice.roles import Role
-from tests.association.membership.rows import create_membership
 from tests.cms.backoffice.helpers import get_html
 from tests.factories import (
     FoundingTextFactory,
     create_candidate,
-    create_founding_texts,
     create_member,
     sign_founding_texts,
 )
@@ -100,12 +98,3 @@ def test_scan_download_returns_404_without_scan(backoffice_client):
     sign_founding_texts(create_candidate())
     url = reverse("membership:scan", args=[Signature.objects.first().pk])
     assert backoffice_client.get(url).status_code == 404
-
-
-def test_the_list_is_filtered_by_what_is_missing(backoffice_client):
-    create_founding_texts()
-    for status in ("active", "candidate", "admitted"):
-        create_membership(status, display_name=status)
-    for missing, names in (("decision", ["candidate"]), ("network_charter", ["admitted", "candidate"])):
-        page = backoffice_client.get(reverse("membership:index"), {"missing": missing})
-        assert list(map(str, page.context["object_list"])) == names

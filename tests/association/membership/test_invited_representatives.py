@@ -30,7 +30,7 @@ def test_bulk_invitation_lists_unreachable_representatives(backoffice_client):
     speaker("Paire", "secretariat@clinique.invalid")
     factories.create_person(email="secretariat@clinique.invalid")
     speaker("Servie", "servie@clinique.invalid", user=factories.UserFactory())
-    assert ADDRESS in get_html(backoffice_client.get(reverse("membership:index")))
+    assert ADDRESS in get_html(backoffice_client.get(reverse("organisation:index")))
     page = get_html(backoffice_client.get(ADDRESS))
     for expected in (
         "1 invitation par e-mail",

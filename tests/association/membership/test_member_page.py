@@ -1,7 +1,7 @@
 """Tests of the page of a member, of the list of members, and of writing to them."""
 
 import re
-from datetime import date, timedelta
+from datetime import date
 from decimal import Decimal
 
 import pytest
@@ -10,10 +10,11 @@ from django.urls import reverse
 from association.correspondence.notes import add_note
 from association.custom_fields.models import CustomField
 from association.involvements.registry import Reading
-from association.membership.backoffice.member_list import get_unpaid_amount
+from association.membership.backoffice.organisation_columns import get_unpaid_amount
 from association.membership.mail_audiences import MEMBERS
 from association.membership.services import memberships
 from association.people.involvements import Posts
+from association.questions.question import Condition, Group, dump_question
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
@@ -21,6 +22,7 @@ from tests.association.correspondence.helpers import queue_pending_messages, sen
 from tests.association.finance.rows import create_invoice, create_payment
 from tests.association.membership.rows import create_due, create_membership, create_term
 from tests.cms.backoffice.helpers import get_html
+from tests.cms.imports.helpers import confirm, upload
 from tests.factories import OrganisationFactory, today
 from tests.queries import count_page_queries
 
@@ -39,10 +41,6 @@ def make_member(name, email=None, **fields):
             factories.create_person(email=email, phone="05 61 00 00 01"), membership.organisation
         )
     return membership
-
-
-def list_names(client, **query):
-    return [str(row) for row in client.get(reverse("membership:index"), query).context["object_list"]]
 
 
 def test_membership_url_leads_to_one_page_with_its_people_and_former_memberships(backoffice_client):
@@ -82,9 +80,9 @@ def test_page_and_list_hide_what_the_role_may_not_view(staff_client):
     page = get_html(staff_client(Role.DIRECTORY_MANAGER).get(membership.get_backoffice_url()))
     assert "Actif" in page
     assert not [text for text in ("anne@", "délicat", "Signatures", "Reste dû") if text in page]
-    page = get_html(staff_client(Role.TRAINING_MANAGER).get(reverse("membership:index")))
+    page = get_html(staff_client(Role.TRAINING_MANAGER).get(reverse("organisation:index")))
     assert "anne@" in page
-    assert not [text for text in ("Reste dû", "Impayés", "Dernier e-mail", "Écrire à") if text in page]
+    assert not [text for text in ("Trop-perçu", "Dernier e-mail", "organisation/ecrire") if text in page]
 
 
 def test_heavy_tabs_are_built_on_request_with_or_without_script(client, deferred_tabs):
@@ -111,8 +109,8 @@ def test_list_owes_the_dues_taken_over_in_a_merger_and_the_other_invoices(backof
     absorbing = create_due(create_membership(), 2300, call={}).membership.organisation
     create_due(absorbed, 900, call={"organisation": absorbing})
     create_payment(create_invoice(1500, organisation=absorbing), amount=Decimal("0.10"))
-    rows = backoffice_client.get(reverse("membership:index")).context["object_list"]
-    owed = {row.organisation: get_unpaid_amount(row) for row in rows}
+    rows = backoffice_client.get(reverse("organisation:index")).context["object_list"]
+    owed = {row: get_unpaid_amount(row) for row in rows}
     assert owed == {absorbed.organisation: None, absorbing: Decimal("4699.90")}
 
 
@@ -121,33 +119,48 @@ def test_list_opens_on_present_members_under_a_bar_by_college(backoffice_client)
     for name, college in (("A", public), ("B", public), ("C", private)):
         create_membership(college=college, display_name=name)
     create_membership("candidate", public)
-    context = backoffice_client.get(reverse("membership:index")).context
+    context = backoffice_client.get(reverse("organisation:index")).context
     assert list(map(str, context["object_list"])) == ["A", "B", "C"]
     assert {part.label: part.figure for part in context["view"].get_summary_bar().parts} == {
         "Public": "2",
         "Privé": "1",
     }
+    assert list(context["table"].columns) == ["display_name", "college", "representant", "e-mail", "reste-du"]
 
 
-def test_list_filters_unpaid_dues_missing_holders_and_old_notes(backoffice_client):
-    debtor = create_due(create_membership(), call={}).membership
-    visited = make_member("Visitée", "anne@clinique.invalid")
-    add_note(
-        record=visited.organisation,
-        dated_on=today(),
-        text="Visite",
-        is_confidential=True,
-        user=factories.UserFactory(),
-    )
-    add_note(
-        record=debtor.organisation,
-        dated_on=today() - timedelta(days=400),
-        text="Appel",
-        is_confidential=True,
-        user=factories.UserFactory(),
-    )
-    for query in ({"unpaid": "yes"}, {"no_holder": "yes"}, {"inactive": "note"}):
-        assert list_names(backoffice_client, **query) == [str(debtor)]
+def test_each_scope_lists_as_many_organisations_as_its_link_says(backoffice_client):
+    former, returned = make_member("Partie"), make_member("Revenue")
+    for membership in (former, returned):
+        memberships.resign(membership=membership, on=date(2024, 6, 1))
+    create_membership("candidate", since=date(2025, 1, 6), organisation=returned.organisation)
+    OrganisationFactory(display_name="Autre")
+    links = backoffice_client.get(reverse("organisation:index")).context["view"].scope_links
+    pages = {link["label"]: backoffice_client.get(link["url"]).context for link in links[1:]}
+    assert {label: list(map(str, page["object_list"])) for label, page in pages.items()} == {
+        "Candidats (1)": ["Revenue"],
+        "Anciens (1)": ["Partie"],
+        "Toutes": ["Autre", "Partie", "Revenue"],
+    }
+    assert "elements-manquants" in pages["Candidats (1)"]["table"].columns
+
+
+@pytest.mark.parametrize("format_name", ["memberships", "organisations"])
+def test_export_of_the_list_is_edited_and_imported(backoffice_client, format_name):
+    organisation = make_member("Clinique", phone="05 61 00 00 02").organisation
+    columns = ["reference", "raison-sociale", "town", "college", "telephone-de-lorganisation"]
+    query = {"export": "csv", "shown": 1, "columns": columns}
+    export = backoffice_client.get(reverse("organisation:index"), query).getvalue()
+    confirm(batch=upload(format_name, export.replace(b"00 02", b"00 03")), user=None)
+    organisation.refresh_from_db()
+    assert organisation.phone == "05 61 00 00 03"
+
+
+def test_message_to_debtors_points_to_the_reminders(backoffice_client):
+    create_due(create_membership("suspended"), call={})
+    question = dump_question(Group([Condition("due", {"state": ["unpaid"]})]))
+    page = get_html(backoffice_client.get(reverse("organisation:write"), {"question": question}))
+    assert "1 organisation sans adhésion active" in page
+    assert "Relancer les impayés" in page
 
 
 def test_list_with_every_column_and_custom_field_has_a_constant_number_of_queries(backoffice_client):
@@ -155,7 +168,7 @@ def test_list_with_every_column_and_custom_field_has_a_constant_number_of_querie
         CustomField.objects.create(label=f"Champ {rank}")
     columns = [
         column.name
-        for column in backoffice_client.get(reverse("membership:index")).context["view"].available_columns
+        for column in backoffice_client.get(reverse("organisation:index")).context["view"].available_columns
     ]
     assert {"champ-2", "derniere-formation", "dernier-e-mail", "personnes-en-poste"} <= set(columns)
     counts = []
@@ -165,7 +178,7 @@ def test_list_with_every_column_and_custom_field_has_a_constant_number_of_querie
                 create_due(create_membership(), call={}).membership.organisation, f"m{size}{rank}@a.invalid"
             )
         counts.append(
-            count_page_queries(backoffice_client, reverse("membership:index", query={"columns": columns}))
+            count_page_queries(backoffice_client, reverse("organisation:index", query={"columns": columns}))
         )
     assert counts[0] == counts[1]
 
@@ -175,11 +188,11 @@ def test_message_goes_once_to_every_page_of_the_filtered_list_or_to_the_selectio
     factories.create_member(OrganisationFactory(display_name="Clinique B", email="accueil@b.invalid"))
     make_member("Clinique C")
     make_member("Hôpital", "paul@hopital.invalid")
-    url = reverse("membership:write", query={"q": "clinique"})
+    url = reverse("organisation:write", query={"q": "clinique"})
     assert re.search(r"Clinique C\S*\s?: aucune adresse", get_html(backoffice_client.get(url)))
     for _ in range(2):
         assert backoffice_client.post(url, MESSAGE).url == reverse(
-            "membership:index", query={"q": "clinique"}
+            "organisation:index", query={"q": "clinique"}
         )
     make_member("Clinique admise ensuite", "tard@clinique.invalid")
     queue_pending_messages()
@@ -187,7 +200,7 @@ def test_message_goes_once_to_every_page_of_the_filtered_list_or_to_the_selectio
     assert sorted(message.address for message in sent) == ["accueil@b.invalid", "anne@clinique.invalid"]
     assert sent[0].subject == MESSAGE["subject"] and sent[0].reply_to and "&lt;nombreux&gt;" in sent[0].html
     assert "Journée d’été" in get_html(backoffice_client.get(first.get_backoffice_url()))
-    selection = backoffice_client.get(reverse("membership:write"), {"selected": first.pk})
+    selection = backoffice_client.get(reverse("organisation:write"), {"selected": first.organisation_id})
     assert selection.context["view"].recipient_keys == [first.organisation_id]
 
 

@@ -61,8 +61,8 @@ def test_membership_pages_stay_within_query_budget(backoffice_client, members):
     assert count_page_queries(backoffice_client, members[0].get_backoffice_url()) <= MAX_MEMBER_PAGE_QUERIES
     opens(
         application.get_backoffice_url(),
-        *(f"/admin/{name}/?on=01/01/2026" for name in ("membership", "organisation")),
-        *(reverse(name) for name in ("members_by_territory", "members_uncovered")),
+        "/admin/organisation/?on=01/01/2026",
+        reverse("members_by_territory"),
         reverse("confirmationcampaign:add"),
         reverse("due:rates", args=[YEAR]),
     )

@@ -1,4 +1,4 @@
-"""Tests of the member reports: counts compared with the previous year, and non-member facilities."""
+"""Tests of the member report: counts compared with the previous year."""
 
 import csv
 import io
@@ -11,20 +11,13 @@ from hypothesis import strategies as st
 
 from association.membership.rules.member_counts import MemberComparison, MemberSnapshot
 from association.membership.services import memberships
-from association.organisations.models import (
-    CancerActivity,
-    Organisation,
-    Region,
-    TerritorySettings,
-    TreatmentLicence,
-)
+from association.organisations.models import Region, TerritorySettings
 from cms.backoffice.roles import Role
 from tests.cms.backoffice.helpers import get_html
 from tests.factories import CollegeFactory, OrganisationFactory, create_member
 
 pytestmark = pytest.mark.django_db
 TERRITORY = "members_by_territory"
-UNCOVERED = "members_uncovered"
 
 
 @pytest.fixture
@@ -52,9 +45,6 @@ def csv_rows(client, name, **query):
 
 def at(name, department="31", **fields):
     return OrganisationFactory(display_name=name, department_id=department, **fields)
-
-
-# --- members by college and territory ----------------------------------------------------
 
 
 @pytest.fixture
@@ -140,64 +130,3 @@ def test_cells_sum_to_total_and_movements_match_difference(now, before):
     assert sum(cell.before for cell in cells) == total.before
     assert sum(comparison.count(college).now for college in ("A", "B", None)) == total.now
     assert len(comparison.get_arrivals()) - len(comparison.get_departures()) == total.difference
-
-
-# --- authorised facilities that are not members ------------------------------------------
-
-Status = Organisation.CancerStatus
-
-
-def listed(client, **query):
-    return {row["Établissement"]: row["Situation"] for row in csv_rows(client, UNCOVERED, **query)}
-
-
-def facility(name, status=Status.AUTHORISED, department="31", **fields):
-    return at(name, department, cancer_status=status, **fields)
-
-
-def test_report_lists_authorised_or_associated_non_members_in_region(secretary):
-    facility("Clinique autorisée", phone="05 61 00 00 00", email="direction@exemple.invalid")
-    facility("CH associé", Status.ASSOCIATED)
-    facility("CH sans cancérologie", Status.NONE)
-    facility("CH inconnu", Status.UNKNOWN)
-    facility("Clinique d’ailleurs", department="75")
-    facility("Clinique fermée", closed_on=date(2020, 1, 1))
-    create_member(facility("Clinique adhérente"), on=date(2020, 3, 1))
-    assert listed(secretary) == {"Clinique autorisée": "Non adhérent", "CH associé": "Non adhérent"}
-    text = page(secretary, UNCOVERED)
-    assert "Non adhérents au" in text
-    assert "05 61 00 00 00" in text
-    assert "direction@exemple.invalid" in text
-    assert "Ce rapport liste" in text
-
-
-def test_a_site_whose_legal_entity_is_a_member_is_covered(secretary):
-    entity = OrganisationFactory(display_name="CHU", department_id="31")
-    facility("Site du CHU", kind="site", parent=entity)
-    assert listed(secretary) == {"Site du CHU": "Non adhérent"}
-    membership = create_member(entity, on=date(2024, 3, 15))
-    assert listed(secretary) == {"Site du CHU": "Couvert par son entité juridique"}
-    assert listed(secretary, le="2024-03-14") == {"Site du CHU": "Non adhérent"}
-    assert "Couverts par l’adhésion de leur entité juridique (1)" in page(secretary, UNCOVERED)
-    memberships.resign(membership=membership, on=date(2025, 1, 1))
-    assert listed(secretary, le="2025-01-01") == {"Site du CHU": "Non adhérent"}
-
-
-def test_past_date_uses_memberships_licences_and_closures_of_that_date(secretary):
-    joined = facility("Clinique venue ensuite")
-    create_member(joined, on=date(2025, 6, 1))
-    facility("Clinique fermée depuis", closed_on=date(2025, 6, 1))
-    licensed = facility("Clinique autorisée en 2024")
-    TreatmentLicence.objects.create(
-        organisation=licensed,
-        activity=CancerActivity.objects.get(code="ME030"),
-        start_on=date(2024, 1, 1),
-        end_on=date(2025, 6, 1),
-    )
-    assert set(listed(secretary, le="2025-05-31")) == {
-        "Clinique venue ensuite",
-        "Clinique fermée depuis",
-        "Clinique autorisée en 2024",
-    }
-    assert listed(secretary, le="2025-06-01") == {}
-    assert set(listed(secretary, le="2023-06-01")) == {"Clinique venue ensuite", "Clinique fermée depuis"}

@@ -5,6 +5,8 @@ from django.urls import reverse
 
 from association.membership.models import Membership, MembershipRules
 from association.organisations.models import Organisation
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from cms.core.models import AuditEntry
 from tests import factories
 from tests.cms.backoffice.helpers import get_html
@@ -84,7 +86,11 @@ def test_requiring_another_text_previews_affected_members(backoffice_client, rul
     assert names() == ["Clinique A"]
     backoffice_client.post(rules, {"required_texts": texts, "seen": " ".join(texts)})
     assert names() == []
-    page = get_html(backoffice_client.get("/admin/membership/", {"missing": "statutes"}))
+    page = get_html(
+        backoffice_client.get(
+            build_list_url("organisation", Condition("membership", {"missing": ["statutes"]}))
+        )
+    )
     assert "les statuts signés" in page
 
 

@@ -7,6 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from association.membership.conditions import IS_ACTIVE
 from association.membership.models import (
     FoundingText,
     Membership,
@@ -21,6 +22,7 @@ from association.membership.rules.lifecycle import (
     get_end_date,
 )
 from association.membership.services.memberships import suspend
+from association.questions.question import Group, dump_question
 from tests import factories
 from tests.examples import few_examples
 from tests.factories import REQUIRED_TEXTS
@@ -58,8 +60,8 @@ def suspended():
 
 
 def test_memberships_are_exported_as_of_date(backoffice_client, suspended):
-    response = backoffice_client.get("/admin/membership/", on(date(2026, 5, 31)) | {"export": "csv"})
-    assert "Adhésions au 2026-05-31.csv" in _filename(response)
+    response = backoffice_client.get("/admin/organisation/", on(date(2026, 5, 31)) | {"export": "csv"})
+    assert "Organisations au 2026-05-31.csv" in _filename(response)
     line = response.getvalue().decode("utf-8-sig").splitlines()[1].split(";")
     assert "Actif" in line
     assert line[-1] == "31/05/2026"
@@ -70,7 +72,7 @@ def _filename(response):
 
 
 def test_member_organisations_are_listed_as_of_date(backoffice_client, suspended):
-    params = {"membership": "member"}
+    params = {"question": dump_question(Group([IS_ACTIVE]))}
     assert len(rows(backoffice_client.get("/admin/organisation/", params | on(date(2026, 5, 31))))) == 1
     assert rows(backoffice_client.get("/admin/organisation/", params | on(date(2026, 6, 1)))) == []
     response = backoffice_client.get("/admin/organisation/", on(date(2026, 5, 31)))
@@ -107,11 +109,9 @@ def test_missing_requirements_as_of_date(backoffice_client, db):
         membership=membership, text__kind=FoundingText.Kind.NETWORK_CHARTER
     ).signed_on
     MembershipEvent.objects.filter(membership=membership).update(on=signed - timedelta(days=2))
-    page = backoffice_client.get(
-        "/admin/membership/", on(signed - timedelta(days=1)) | {"scope": "candidates"}
-    )
+    page = backoffice_client.get("/admin/organisation/", on(signed - timedelta(days=1)) | {"question": "[]"})
     assert "la charte du réseau signée" in table(page)
-    assert "la charte du réseau signée" not in table(backoffice_client.get("/admin/membership/"))
+    assert "la charte du réseau signée" not in table(backoffice_client.get("/admin/organisation/"))
 
 
 def test_posts_export_as_of_date(backoffice_client):

@@ -11,7 +11,6 @@ from association.merging.services.merging import merge
 from cms.backoffice.roles import Role
 from cms.imports.confirmation import confirm
 from tests import factories
-from tests.association.membership.rows import create_membership
 from tests.cms.backoffice.helpers import get_actions, get_html
 from tests.cms.imports.helpers import upload
 from tests.cms.mail.helpers import get_emails_to
@@ -108,14 +107,6 @@ def test_holder_is_notified_of_representatives_added_by_merge(hospital):
     factories.create_representative(known("Éva", "Durand"), other, kind="deputy")
     merge(model=type(hospital), survivor_id=hospital.pk, absorbed_id=other.pk, user=None)
     assert "Éva Durand" in get_emails_to("anne.martin@clinique.invalid")[-1].text
-
-
-def test_list_finds_the_members_whose_representative_has_left(backoffice_client, hospital):
-    factories.create_representative(known(), hospital)
-    sound = create_membership().organisation
-    factories.create_representative(known("Éva", "Durand", sound), sound)
-    page = backoffice_client.get(reverse("membership:index"), {"problem": "is_affiliated"})
-    assert [row.organisation for row in page.context["object_list"]] == [hospital]
 
 
 def test_read_only_user_sees_no_actions(staff_client, hospital):

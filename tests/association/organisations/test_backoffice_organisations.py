@@ -11,27 +11,8 @@ from tests.factories import OrganisationFactory, create_candidate, create_member
 pytestmark = pytest.mark.django_db
 
 
-def names(client, query):
-    page = client.get(reverse("organisation:index") + query)
-    return sorted(organisation.display_name for organisation in page.context["object_list"])
-
-
 def get_detail_page(client, organisation):
     return get_html(client.get(reverse("organisation:inspect", args=[organisation.pk])))
-
-
-def test_list_filters_members_unattached_sites_and_missing_positions(backoffice_client):
-    create_member(OrganisationFactory(display_name="Membre", latitude=43, longitude=1))
-    create_candidate(OrganisationFactory(display_name="Candidate", latitude=43, longitude=1))
-    OrganisationFactory(display_name="Site seul", kind="site", city="Nulle-Part")
-    parent = OrganisationFactory(display_name="Entité", latitude=43, longitude=1)
-    OrganisationFactory(display_name="Site rattaché", kind="site", parent=parent, latitude=43, longitude=1)
-    assert names(backoffice_client, "?membership=member") == ["Membre"]
-    assert names(backoffice_client, "?membership=open") == ["Candidate"]
-    assert names(backoffice_client, "?membership=none") == ["Entité", "Site rattaché", "Site seul"]
-    assert names(backoffice_client, "?without_parent=yes") == ["Site seul"]
-    assert names(backoffice_client, "?without_position=yes") == ["Site seul"]
-    assert names(backoffice_client, "?kind=site") == ["Site rattaché", "Site seul"]
 
 
 def test_detail_warns_of_missing_legal_entity_and_position(backoffice_client):

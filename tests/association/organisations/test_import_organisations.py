@@ -186,7 +186,9 @@ def test_buyer_references_are_exported_and_imported(backoffice_client):
     references = {"service_code": "DAF", "order_number": "EJ-12", "requires_order_number": True}
     OrganisationFactory(**references)
     export = (
-        backoffice_client.get(reverse("organisation:index"), {"export": "csv"}).getvalue().decode("utf-8-sig")
+        backoffice_client.get(reverse("organisation:index"), {"export": "csv", "question": "[]"})
+        .getvalue()
+        .decode("utf-8-sig")
     )
     Organisation.objects.update(
         service_code="", order_number="", order_year=None, requires_order_number=False

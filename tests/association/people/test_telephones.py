@@ -14,7 +14,7 @@ from tests import factories
 def test_phone_numbers_are_exported_only_for_roles_that_need_them(staff_client, role):
     client = staff_client(role)
     factories.create_person(phone="06 12 34 56 78")
-    for screen, heading in (("person", "Téléphone"), ("membership", "Téléphone du représentant")):
+    for screen, heading in (("person", "Téléphone"), ("organisation", "Téléphone du représentant")):
         response = client.get(f"/admin/{screen}/?export=csv")
         if response.status_code != 200:
             continue

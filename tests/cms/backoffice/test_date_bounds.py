@@ -45,7 +45,6 @@ BAD = [
 SOME_BAD = ["9999-12-31", "\x00", "²", "9" * 5000]
 LISTS = [
     "organisation:index",
-    "membership:index",
     "due:index",
     "group:index",
     "grouprole:index",
@@ -61,7 +60,6 @@ REPORTS = [
     "/admin/groupes/composition/",
     "/admin/groupes/participation/",
     reverse_lazy("members_by_territory"),
-    reverse_lazy("members_uncovered"),
 ]
 #: Views whose query string takes search terms, a page number or a choice, but no date.
 OTHERS = ["/admin/declarations/", reverse_lazy("due:rates", args=[2026])]

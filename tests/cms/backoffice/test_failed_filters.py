@@ -1,5 +1,7 @@
 """A filter that fails shows no row and says why, in every list of the back office."""
 
+import json
+
 import django_filters
 import pytest
 from django.contrib.auth.models import Group
@@ -12,6 +14,8 @@ from wagtail.search.backends import get_search_backend
 
 from association.custom_fields.models import CustomField
 from association.custom_fields.services import delete_field
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from cms.backoffice.bulk_actions import get_listed_pks
 from cms.backoffice.roles import Role
 from cms.backoffice.views.listing import RecordIndexView
@@ -81,16 +85,16 @@ def test_deleted_tag_empties_the_list_its_export_and_its_mailing(admin_client):
     tag = CustomField.objects.create(label="Visite", kind="tag")
     factories.create_member(factories.OrganisationFactory(custom_values={tag.key: "oui"}))
     factories.create_member(factories.OrganisationFactory())
-    url = reverse("membership:index")
-    query = {"tags": tag.key}
-    not_filters = {"utm_source": "lettre", "p": "1", "ordering": "status_on", "gone": ""}
+    url = reverse("organisation:index")
+    query = {"question": json.dumps([{"is": "tag", "where": {"tag": [tag.key]}}])}
+    not_filters = {"utm_source": "lettre", "p": "1", "ordering": "membership_status", "gone": ""}
     assert admin_client.get(url, query | not_filters).context["items_count"] == 1
     delete_field(field=tag, user=None)
     message = {"subject": "Visite", "body": "Bonjour", "roles": "holder"}
     for response in (
         admin_client.get(url, query),
         admin_client.get(url, query | {"export": "csv"}, follow=True),
-        admin_client.post(reverse("membership:write", query=query), message, follow=True),
+        admin_client.post(reverse("organisation:write", query=query), message, follow=True),
     ):
         assert response.context["items_count"] == 0
         assert NOTICE in response.text
@@ -99,7 +103,7 @@ def test_deleted_tag_empties_the_list_its_export_and_its_mailing(admin_client):
 def test_filter_of_a_module_that_is_off_fails(staff_client, disable_modules):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     disable_modules("billing")
-    assert NOTICE in client.get(reverse("membership:index"), {"unpaid": "yes"}).text
+    assert NOTICE in client.get(build_list_url("organisation", Condition("due"))).text
 
 
 def test_select_all_takes_no_page_if_a_filter_fails(admin_client, admin_user):
@@ -133,7 +137,7 @@ def test_lists_are_in_french_alphabetical_order(admin_client):
     for name in reversed(names):
         CustomField.objects.create(label=name)
         factories.create_member(factories.OrganisationFactory(display_name=name))
-    members = admin_client.get(reverse("membership:index")).context["object_list"]
+    members = admin_client.get(reverse("organisation:index")).context["object_list"]
     assert list(map(str, members)) == names
     fields = admin_client.get(reverse("customfield:index"), {"ordering": "-label"}).context["object_list"]
     assert list(map(str, fields)) == names[::-1]

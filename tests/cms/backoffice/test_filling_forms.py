@@ -13,8 +13,7 @@ pytestmark = pytest.mark.django_db
 @pytest.mark.parametrize(
     ("url", "format_names"),
     [
-        ("/admin/membership/", ["memberships"]),
-        ("/admin/organisation/", ["organisations"]),
+        ("/admin/organisation/", ["memberships", "facilities", "organisations"]),
         ("/admin/person/", ["people"]),
         ("/admin/college/", []),
     ],

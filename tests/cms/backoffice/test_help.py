@@ -49,7 +49,7 @@ def test_page_is_rendered_with_back_office_urls_and_without_raw_html():
 
 @pytest.mark.parametrize(
     ("url_name", "slug"),
-    [("membership:index", "suivre-un-adherent"), ("membership:add", "admettre-un-adherent")],
+    [("representative:add", "suivre-un-adherent"), ("membership:add", "admettre-un-adherent")],
 )
 def test_screen_gets_the_page_that_names_it_or_else_its_namespace(url_name, slug):
     assert get_screen_help(resolve(reverse(url_name))).slug == slug

@@ -50,9 +50,9 @@ def membership():
 
 def test_lists_details_forms_and_histories_escape_names(administrator, membership):
     organisation = membership.organisation
+    for view in ("index", "index_results"):
+        assert_harmless(administrator.get(reverse(f"organisation:{view}")))
     for name, pk in (("organisation", organisation.pk), ("membership", membership.pk)):
-        for view in ("index", "index_results"):
-            assert_harmless(administrator.get(reverse(f"{name}:{view}")))
         # The history of both is in the thread of the organisation.
         for query in ({}, {"sujet": "modifications"}):
             response = administrator.get(reverse(f"{name}:inspect", args=[pk]), query, follow=True)

@@ -109,8 +109,7 @@ def create_followed_network(rank):
 
 #: Maps a URL name to the function that adds one row and the page's maximum query count.
 LISTS = {
-    "organisation:index": (lambda rank: factories.OrganisationFactory(), 20),
-    "membership:index": (lambda rank: factories.create_member(), 24),
+    "organisation:index": (lambda rank: factories.create_member(), 24),
     "college:index": (lambda rank: factories.CollegeFactory(), 20),
     "partnership:index": (partnership, 20),
     "application:index": (

@@ -37,9 +37,9 @@ def get_table_body(response):
 
 
 def test_columns_of_the_url_replace_the_default_ones(administrator, members):
-    url = reverse("membership:index")
+    url = reverse("organisation:index")
     assert "Albi" not in get_table_body(administrator.get(url))
-    body = get_table_body(administrator.get(url, {"columns": ["commune", "unknown"]}))
+    body = get_table_body(administrator.get(url, {"columns": ["town", "unknown"]}))
     assert "Clinique A" in body and "Albi" in body and "&lt;b&gt;Dax" in body
     assert "w-status" not in body
 
@@ -56,19 +56,19 @@ def test_column_requires_the_permission_of_the_export(administrator, staff_clien
 
 
 def test_export_of_the_screen_has_its_rows_order_and_columns(administrator, members):
-    query = {"columns": "commune", "ordering": "-organisation", "export": "csv", "shown": 1}
-    rows = read_export_rows(administrator.get(reverse("membership:index"), query))
-    assert rows == [["Organisation", "Commune"], ["Clinique B & C", "<b>Dax"], ["Clinique A", "Albi"]]
+    query = {"columns": "town", "ordering": "-display_name", "export": "csv", "shown": 1}
+    rows = read_export_rows(administrator.get(reverse("organisation:index"), query))
+    assert rows == [["Nom affiché", "Commune"], ["Clinique B & C", "<b>Dax"], ["Clinique A", "Albi"]]
 
 
 def test_export_of_a_selection_ignores_malformed_keys(administrator, members):
     query = {
-        "columns": "commune",
+        "columns": "town",
         "export": "xlsx",
         "shown": 1,
-        "selected": [members[0].pk, "x", "", "9" * 30],
+        "selected": [members[0].organisation_id, "x", "", "9" * 30],
     }
-    assert read_export_rows(administrator.get(reverse("membership:index"), query))[1:] == [
+    assert read_export_rows(administrator.get(reverse("organisation:index"), query))[1:] == [
         ["Clinique A", "Albi"]
     ]
 
@@ -99,7 +99,7 @@ def test_export_without_identifying_columns_still_counts_its_people(administrato
     factories.create_representative(
         factories.create_person(email="anne@chu.invalid"), factories.create_member().organisation
     )
-    administrator.get(reverse("membership:index"), {"columns": "none", "export": "csv", "shown": 1})
+    administrator.get(reverse("organisation:index"), {"columns": "none", "export": "csv", "shown": 1})
     event = SecurityEvent.objects.get(kind=SecurityEvent.Kind.EXPORTED)
     assert (event.row_count, event.person_count) == (1, 1)
 
@@ -165,7 +165,7 @@ def test_bulk_action_is_applied_once_per_confirmation_page(administrator, monkey
 
 def test_bulk_action_requires_the_permission_of_the_transition(staff_client):
     membership = factories.create_candidate()
-    url = reverse("membership:admit_bulk")
+    url = reverse("organisation:admettre_bulk")
     reader = staff_client(Role.GOVERNANCE_SECRETARY)
-    assert url not in reader.get(reverse("membership:index")).text
-    assert reader.post(url, {"selected": membership.pk}).url == reverse("wagtailadmin_home")
+    assert url not in reader.get(reverse("organisation:index")).text
+    assert reader.post(url, {"selected": membership.organisation_id}).url == reverse("wagtailadmin_home")

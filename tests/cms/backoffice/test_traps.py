@@ -19,6 +19,8 @@ from wagtail.users.views.groups import GroupViewSet
 from wagtail.users.views.users import UserViewSet
 
 from association.membership.models import College
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from care.facilities.models import DeclaredActivity
 from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.roles import Role
@@ -83,7 +85,7 @@ def test_list_without_export_columns_neither_offers_nor_serves_an_export(client)
 
 def test_trap_2_organisation_list_has_no_bulk_action(administrator):
     OrganisationFactory.create_batch(3)
-    page = administrator.get(reverse("organisation:index")).text
+    page = administrator.get(build_list_url("organisation")).text
     assert "data-bulk-action" not in page
 
 
@@ -108,7 +110,7 @@ def test_trap_3_autosave_is_disabled_for_records(administrator):
 
 @pytest.mark.parametrize(
     ("viewset", "kind"),
-    [("organisation", "xlsx"), ("membership", "csv"), ("college", "csv"), ("partnership", "csv")],
+    [("organisation", "xlsx"), ("college", "csv"), ("partnership", "csv")],
 )
 def test_trap_5_export_has_headers_all_rows_and_constant_queries(administrator, viewset, kind):
     create_row, _ = LISTS[f"{viewset}:index"]
@@ -130,7 +132,7 @@ def test_trap_5_export_has_headers_all_rows_and_constant_queries(administrator, 
 @pytest.mark.parametrize("kind", ["csv", "xlsx"])
 def test_trap_6_export_escapes_formulas(administrator, kind):
     OrganisationFactory(display_name="=HYPERLINK(1)", city="@SUM(1)", phone="+33 5 61")
-    response = administrator.get(reverse("organisation:index") + f"?export={kind}")
+    response = administrator.get(reverse("organisation:index") + f"?question=[]&export={kind}")
     if kind == "csv":
         cells = [cell for row in read_export_rows(response) for cell in row]
         assert "'=HYPERLINK(1)" in cells
@@ -232,7 +234,9 @@ def test_a_list_is_searched_word_by_word(administrator):
 def test_a_filtered_list_exports_what_it_shows(administrator):
     OrganisationFactory(display_name="Un site", kind="site")
     OrganisationFactory(display_name="Une entité")
-    table = read_export_rows(administrator.get(reverse("organisation:index") + "?kind=site&export=csv"))
+    table = read_export_rows(
+        administrator.get(build_list_url("organisation", Condition("kind", {"kind": ["site"]}), export="csv"))
+    )
     assert [row[1] for row in table[1:]] == ["Un site"]
 
 

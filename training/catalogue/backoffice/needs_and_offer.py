@@ -5,10 +5,12 @@ from django.utils import timezone
 
 from association.organisations.models import Department
 from association.people.models import Profession
+from association.questions.lists import build_list_url
 from cms.backoffice import reports
 from cms.core.query_filters import UnknownChoiceError, format_unknown_choice
 from training.catalogue.models import TrainingNeed
 from training.catalogue.needs_and_offer import get_session_departments, get_theme_balances
+from training.registration.criteria import UNTRAINED_MEMBERS
 
 COLUMN_HEADINGS = ["Thème", "Besoins", "Personnes", "Formations en ligne", "Sessions à venir"]
 
@@ -42,6 +44,10 @@ class NeedsAndOfferReport(reports.ReportView):
     def dispatch(self, request, *args, **kwargs):
         self.form = NeedsAndOfferFilterForm(request.GET)
         return super().dispatch(request, *args, **kwargs)
+
+    @property
+    def untrained_members_url(self) -> str:
+        return build_list_url("organisation", *UNTRAINED_MEMBERS, columns=["town", "derniere-formation"])
 
     @property
     def rows(self):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
@@ -87,8 +87,14 @@ def get_signing_recipient(membership: Membership) -> SigningRecipient | None:
 
     It is a representative, else the contact of the confirmed application, else the organisation itself.
     """
-    organisation = membership.organisation
-    recipient = get_signing_recipients([organisation]).get(organisation.pk)
+    return choose_signing_recipient(membership, get_signing_recipients([membership.organisation]))
+
+
+def choose_signing_recipient(
+    membership: Membership, recipients: Mapping[int, SigningRecipient]
+) -> SigningRecipient | None:
+    """Do the same for one of many memberships, given the result of `get_signing_recipients()`."""
+    recipient = recipients.get(membership.organisation_id)
     application = getattr(membership, "application", None)
     is_representative = recipient is not None and recipient.person is not None
     if not is_representative and application and application.confirmed_at and application.has_contact:

@@ -71,7 +71,8 @@ class RepresentativeViewSet(ActionViewSet):
 
     name = "representative"
     model = Representative
-    index_url_name = "membership:index"
+    index_url_name = "organisation:index"
+    index_label = "Organisations"
     transitions = REPRESENTATIVE_ACTION_VIEWS
     extra_views = [("new/", DesignateRepresentativeView, "add"), ("inviter/", InviteAllView, "inviter")]
 

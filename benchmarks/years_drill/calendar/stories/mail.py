@@ -31,8 +31,8 @@ def lose_emails(drill: Drill) -> None:
         MessageRefusedError(451, "4.3.0 Try again later"),
         ConnectionInterruptedError("timed out", after_content=True),
     ] * 2
-    members = list(Membership.objects.active().order_by("pk").values_list("pk", flat=True))
-    page = secretary.submit(url("membership:write", selected=members), button="Envoyer")
+    members = list(Membership.objects.active().order_by("pk").values_list("organisation", flat=True))
+    page = secretary.submit(url("organisation:write", selected=members), button="Envoyer")
     if not page.has_acted:
         secretary.submit(page, button="Envoyer")
     with _misbehaving(drill, dict(zip(_get_addresses(), mishaps, strict=False))):

@@ -109,7 +109,7 @@ def receive_applications(drill: Drill) -> None:
     link = find_link(drill, "/adherer/suivi/", since=since, to=first.contact_email)
     drill.visitor().submit(link, {"street": "4 rue Basse"})
     hand_over(drill, *(url("application:inspect", application) for application in (first, *others)))
-    hand_over(drill, url("membership:index"), url("membership:inspect", Membership.objects.latest("pk")))
+    hand_over(drill, url("organisation:index"), url("membership:inspect", Membership.objects.latest("pk")))
 
 
 def _apply(drill: Drill) -> Application:

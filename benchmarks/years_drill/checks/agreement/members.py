@@ -20,8 +20,8 @@ def read_report(staff: Browser, day: date) -> dict[str, Decimal]:
 
 def check_members(drill: Drill) -> None:
     staff = drill.as_role(SUPERUSER)
-    rows = read_export(staff, url("membership:index", export="csv"))
-    active = Counter(row["Collège"] for row in rows if row["Statut"] == "Actif")
+    rows = read_export(staff, url("organisation:index", export="csv"))
+    active = Counter(row["Collège"] for row in rows if row["Adhésion"] == "Actif")
     colleges = read_export(staff, url("college:index", export="csv"))
     readings = {
         "the memberships": active,

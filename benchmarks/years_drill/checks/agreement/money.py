@@ -4,6 +4,8 @@ import re
 from datetime import date
 from decimal import Decimal
 
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from benchmarks.years_drill.browser import Browser
 from benchmarks.years_drill.checks.agreement.figures import Figure, compare, compare_values
 from benchmarks.years_drill.checks.screens import (
@@ -80,7 +82,7 @@ def check_customers(drill: Drill) -> None:
     """Compare what each member or former member owes, apart from the credit that it holds."""
     staff = drill.as_role(SUPERUSER)
     balances = add_up_by(_read_debts(staff), "Référence", "Solde")
-    for member in read_export(staff, url("membership:index", export="csv", scope="all")):
+    for member in read_export(staff, build_list_url("organisation", Condition("membership"), export="csv")):
         reference = member["Référence"]
         pk = int(reference[1:])
         record = open_page(staff, url("organisation:inspect", pk))
