@@ -54,7 +54,7 @@ def prepare(size):
 
 
 def measure_list(list_name):
-    """Return the milliseconds of each page, their ratio to the unfiltered list's, its queries and its rows."""
+    """Return each page's milliseconds, their ratio to the unfiltered list's, its queries and its rows."""
     measuring.progress(f"Asking the list {list_name}")
     client = measuring.reader()
     addresses = questions.build_addresses(list_name)

@@ -15,7 +15,13 @@ from association.finance.credits import sum_credit
 from association.finance.customer_accounts import Account, describe_account
 from association.finance.models import Invoice, Payment
 from association.finance.outcomes import KeepCredit, KeepOwed, ReaddressInvoice, WriteOffInvoice
-from association.finance.querysets import IS_OWED_BACK, WHOLE_LEDGER_PERMISSION, build_credit, build_is_unpaid
+from association.finance.querysets import (
+    IS_OWED_BACK,
+    WHOLE_LEDGER_PERMISSION,
+    InvoiceQuerySet,
+    build_credit,
+    build_is_unpaid,
+)
 from association.finance.resending import ResendInvoice
 from association.finance.rules import InvoiceState, Source
 from association.involvements.asking import Asking, Link, Period
@@ -84,13 +90,18 @@ def select_outstanding(asking: Asking) -> Subquery:
     )
 
 
+def select_open(asking: Asking) -> InvoiceQuerySet:
+    """Return the invoices that may have a balance on the day of a question."""
+    return Invoice.objects.exclude(pk__in=Invoice.objects.paid_at_once(asking.on).values("pk"))
+
+
 def build_state_filter(state: InvoiceState, asking: Asking) -> Q:
     return Q(pk__in=Invoice.objects.with_balance(asking.on).filter(state=state).values("pk"))
 
 
 INVOICE_STATES = {
-    "unpaid": Case("Impayée", lambda asking: Q(pk__in=Invoice.objects.unpaid(asking.on).values("pk"))),
-    "late": Case("En retard", lambda asking: Q(pk__in=Invoice.objects.late(asking.on).values("pk"))),
+    "unpaid": Case("Impayée", lambda asking: Q(pk__in=select_open(asking).unpaid(asking.on).values("pk"))),
+    "late": Case("En retard", lambda asking: Q(pk__in=select_open(asking).late(asking.on).values("pk"))),
     **{
         state.value: Case(state.label, partial(build_state_filter, state))
         for state in (InvoiceState.PARTLY, InvoiceState.PAID, InvoiceState.CREDITED, InvoiceState.WRITTEN_OFF)

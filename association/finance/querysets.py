@@ -210,6 +210,19 @@ class InvoiceQuerySet(LedgerQuerySet):
         issued = self.filter(issued_on__lte=on) if on else self
         return issued.with_balance(on).filter(outstanding_sum__gt=Decimal(0))
 
+    def paid_at_once(self, on: date | None = None) -> Self:
+        """Return the invoices that one payment settled. Leaving them out spares most of the sums of a ledger.
+
+        One that took over the balance of another is not among them, since a due adds up both.
+        """
+        paid = self.filter(
+            allocations__amount__gte=F("total"),
+            allocations__payment__cancelled_on=None,
+            allocations__payment__received_on__lte=on or date.max,
+        )
+        successors = self.model.objects.exclude(transferred_to=None).values("transferred_to")
+        return paid.exclude(pk__in=successors)
+
     def build_amount_owed(self, organisation: OuterRef, on: date | None = None) -> Round:
         """Return an expression for « Reste dû »: what an organisation is invoiced for and has not paid.
 

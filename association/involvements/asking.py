@@ -7,7 +7,8 @@ from datetime import date, datetime, time, timedelta
 from typing import TYPE_CHECKING, Any
 
 from dateutil.relativedelta import relativedelta
-from django.db.models import DateTimeField, F, Q, QuerySet
+from django.db.models import BigIntegerField, DateTimeField, F, Q, QuerySet
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from cms.core.dated import today
@@ -98,8 +99,12 @@ class Link:
     other_path: str = ""
 
     def select_keys(self) -> QuerySet[Any]:
-        """Return the subquery of the records' keys. It has no NULL, which would make NOT IN match nothing."""
-        rows = self.rows.annotate(record_key=F(self.path)).filter(record_key__isnull=False)
+        """Return the subquery of the records' keys. A row without a record gives 0.
+
+        NULL would make NOT IN match nothing. Filtering it out, or DISTINCT on the bare column, makes SQLite
+        read the whole table in the order of that column's index.
+        """
+        rows = self.rows.annotate(record_key=Coalesce(self.path, 0, output_field=BigIntegerField()))
         return rows.order_by().values("record_key").distinct()
 
 

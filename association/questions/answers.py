@@ -9,14 +9,13 @@ from itertools import batched
 from typing import Any
 
 from django.apps import apps
-from django.db.models import BigIntegerField, Q, QuerySet
-from django.db.models.functions import Coalesce
-from django.db.models.lookups import In
+from django.db.models import Q, QuerySet
 
 from association.involvements.asking import EVER, ORGANISATION, PERSON, Asking, Link, QuestionError
 from association.involvements.criterion import Criterion
 from association.involvements.qualifiers import Qualifier
 from association.questions.criteria import Criteria
+from association.questions.keys import add_legal_entities, add_sites, compile_keys
 from association.questions.question import UNREADABLE, Condition, Group
 from cms.backoffice.link_permissions import READ_PERMISSIONS
 
@@ -101,19 +100,14 @@ class Answerer:
 
     def match_links(self, criterion: Criterion, links: Sequence[Link]) -> Q:
         """Return the filter for the records that have one of these rows, on their own or through a site."""
-        has_row = Q(*(Q(pk__in=link.select_keys()) for link in links), _connector=Q.OR) if links else NOBODY
-        if self.asking.is_person:
-            return has_row
-        organisations: Any = self.asking.model._default_manager.order_by()
-        goes_to_sites = criterion.applies_to_sites and self.asking.is_workplace
-        if criterion.includes_sites and goes_to_sites:
-            entity = Coalesce("parent", "pk", output_field=BigIntegerField())
-            return Q(In(entity, organisations.filter(has_row).values(entity=entity)))
-        if criterion.includes_sites:
-            return has_row | Q(pk__in=organisations.filter(has_row, parent__isnull=False).values("parent"))
-        if goes_to_sites:
-            return has_row | Q(parent__in=organisations.filter(has_row).values("pk"))
-        return has_row
+        keys = compile_keys(links)
+        if keys is None:
+            return NOBODY
+        if criterion.includes_sites and not self.asking.is_person:
+            keys = add_legal_entities(keys)
+        if criterion.applies_to_sites and self.asking.is_workplace:
+            keys = add_sites(keys)
+        return Q(pk__in=keys)
 
     def get_qualifier(self, criterion: Criterion, code: str) -> Qualifier:
         qualifier = next((qualifier for qualifier in criterion.qualifiers if qualifier.code == code), None)

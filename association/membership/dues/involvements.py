@@ -1,15 +1,18 @@
 """What an organisation's record tells of its dues. None is told beside its call, which is an invoice."""
 
 from collections.abc import Sequence
-from functools import cached_property, partial
+from datetime import date
+from functools import cached_property, lru_cache, partial
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models.expressions import RawSQL
 from django.db.models.functions import Coalesce, TruncDate
 from django.urls import reverse
 from django.utils.html import format_html
 
 from association.finance.customer_accounts import Account
 from association.finance.involvements import VIEW_PERMISSION, Outstanding, describe_absorbed, describe_owed
+from association.finance.models import Invoice
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.involvements.asking import Asking, Link, Period, build_days_filter
 from association.involvements.events import ORGANISATION_EVENTS, Change
@@ -28,6 +31,7 @@ from association.membership.dues.rules import DueState
 from association.membership.dues.services.leaving import UnpaidDuesOutcome, get_unpaid_dues
 from association.membership.models import Due, Membership
 from association.membership.outcomes import ENDINGS
+from association.questions.keys import compile_keys
 from cms.backoffice.display import link_to_record, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.dated import get_last_day
@@ -38,8 +42,15 @@ def build_state_filter(state: DueState, asking: Asking) -> Q:
     return Q(pk__in=Due.objects.in_state(state, on=asking.on).values("pk"))
 
 
+@lru_cache(maxsize=16)
+def select_unpaid(on: date | None) -> RawSQL | None:
+    """Return the subquery of the unpaid dues. It is kept, because building it takes as long as running it."""
+    dues = Due.objects.exclude(invoice__in=Invoice.objects.paid_at_once(on).values("pk"))
+    return compile_keys([Link(dues.owed(on), "pk")])
+
+
 STATES = {
-    "unpaid": Case("Impayée", lambda asking: Q(pk__in=Due.objects.owed(asking.on).values("pk"))),
+    "unpaid": Case("Impayée", lambda asking: Q(pk__in=select_unpaid(asking.on))),
     **{state.value: Case(state.label, partial(build_state_filter, state)) for state in DueState},
 }
 

@@ -276,3 +276,15 @@ def test_time_to_pay_of_a_public_body_runs_from_the_accepted_deposit():
     assert {row: (row.deadline, row.state) for row in Invoice.objects.with_balance()} == expected
     assert set(Invoice.objects.late()) == {row for row, (_, state) in expected.items() if state == "late"}
     assert next(iter(expected)).deadline_display.endswith("jours après son dépôt sur Chorus Pro")
+
+
+def test_paid_at_once_has_only_invoices_without_a_balance():
+    paid, partly_paid, returned, successor = (create_invoice() for _ in range(4))
+    create_payment(paid)
+    create_payment(partly_paid, amount=99)
+    create_payment(returned, cancelled_on=ago(0))
+    create_payment(successor)
+    create_invoice(transferred_to=successor)
+
+    assert list(Invoice.objects.paid_at_once()) == [paid]
+    assert not Invoice.objects.paid_at_once(ago(1))
