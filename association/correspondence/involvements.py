@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, cast
 
-from django.db.models import CharField, F, OuterRef, Q, QuerySet, Subquery, Value
+from django.db.models import CharField, OuterRef, Q, QuerySet, Subquery, Value
 from django.db.models.functions import Cast, Concat
 from django.urls import reverse
 from django.utils.html import format_html
@@ -68,8 +68,6 @@ class Notes(CorrespondenceInvolvement):
     noun = "une note"
     topic = Topic.NOTES
     position = 10
-    last_date_label = "Dernière note"
-    absence_label = "Aucune note"
     columns = (LastDate("Dernière note"),)
     can_be_current = False
 
@@ -79,10 +77,6 @@ class Notes(CorrespondenceInvolvement):
     def get_current_filter(self) -> Q:
         """Hold the notes that were written for a coming day, until the thread shows them."""
         return Q(dated_on__gt=today())
-
-    def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[Correspondence]:
-        notes = self.get_rows().filter(organisations=organisation)
-        return self.filter_readable(notes, user).annotate(day=F(self.start))
 
     def prepare(self, rows: QuerySet[Correspondence], reading: Reading) -> QuerySet[Correspondence]:
         rows = super().prepare(rows, reading)

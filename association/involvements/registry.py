@@ -24,7 +24,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from django.core.exceptions import ImproperlyConfigured
-from django.db.models import Model, OuterRef, Q, QuerySet, TextChoices
+from django.db.models import Model, Q, QuerySet, TextChoices
 from django.utils.html import format_html
 
 from association.involvements.asking import ORGANISATION as ORGANISATION
@@ -134,9 +134,6 @@ class Involvement[Row: Model](Criterion):
         logged_as: The actions of the audit log that its rows tell, so that no change repeats them.
         covers: The other fields that it accounts for to the system check, as "app_label.Model.field".
         columns: What it adds to « Colonnes » and to the exports of the lists: see `columns.py`.
-        last_date_label: The heading of its column in the list of members, if it has `get_dated_rows()`.
-            Saved views know the column by these words.
-        absence_label: The choice of that list's filter « Depuis un an » for the members without a row.
         outcomes: What each event can do to a row that is held, the usual outcome first.
         unaffected_by: The events that do nothing to it. Each event is here or in `outcomes`.
         carries_vote: Whether a row gives a vote. A person whose death or retirement is entered is told of it.
@@ -160,8 +157,6 @@ class Involvement[Row: Model](Criterion):
     logged_as: tuple[str, ...] = ()
     covers: tuple[str, ...] = ()
     columns: Sequence[Summary] = ()
-    last_date_label = ""
-    absence_label = ""
     outcomes: Mapping[EventKind, Sequence[Outcome]] = {}
     unaffected_by: Set[EventKind] = frozenset()
     carries_vote = False
@@ -280,10 +275,6 @@ class Involvement[Row: Model](Criterion):
         elif not asking.is_today:
             raise QuestionError(f"« {self.label} » : ce qui est en cours n’est connu que pour aujourd’hui.")
         return rows.filter(self.get_current_filter() or Q()) if asking.is_today else rows
-
-    def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[Row]:
-        """Return the rows that count for a member in the list of members, annotated with the date `day`."""
-        raise NotImplementedError
 
     def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
         """Return what « Votre année avec le réseau » says, by member, in a constant number of queries."""

@@ -26,6 +26,7 @@ class CountingView(RecordIndexView):
 
     answerer: Answerer
     question: Group
+    all_rows: QuerySet[Any]
 
     @property
     def count_code(self) -> str:

@@ -253,7 +253,7 @@ def _check_history(view: CountingView, past_view: CountingView) -> None:
 
 def _check_records(view: CountingView, number: int) -> None:
     """Raise QuestionError if a list is empty only because its day is before the first record."""
-    if not (number or view.answerer.asking.is_today or view.get_base_queryset().exists()):
+    if not (number or view.answerer.asking.is_today or view.all_rows.exists()):
         raise QuestionError(NO_RECORD)
 
 
@@ -271,7 +271,7 @@ def _describe_repeats(breakdowns: Sequence[Breakdown]) -> list[str]:
 
 def _describe_history(question: Group, view: CountingView, past_view: CountingView) -> list[str]:
     """Say which records an earlier figure counts, and which of its conditions read today's values."""
-    if earlier.is_same_query(view.get_base_queryset(), past_view.get_base_queryset()):
+    if earlier.is_same_query(view.all_rows, past_view.all_rows):
         notes = ["Le passé est compté parmi les fiches d’aujourd’hui."]
     else:
         notes = ["Le passé est compté parmi les fiches connues alors."]

@@ -87,6 +87,14 @@ class QuestionIndexView(CountingView, InvolvementColumnsView):
     def filter_errors(self) -> list[str]:
         return [*self.answer[1], *super().filter_errors]
 
+    @cached_property
+    def all_rows(self) -> QuerySet:
+        """The ordered rows before the question and the search. Their annotations are slow to build."""
+        return self.order_queryset(self.get_base_queryset())
+
+    def get_queryset(self) -> QuerySet:
+        return self.search_queryset(self.filter_queryset(self.all_rows))
+
     def filter_queryset(self, queryset: QuerySet) -> QuerySet:
         return super().filter_queryset(queryset).filter(self.answer[0])
 
@@ -97,5 +105,5 @@ class QuestionIndexView(CountingView, InvolvementColumnsView):
         keys = queryset.values_list("pk", flat=True)
         len(keys)  # The paginator then counts and slices the rows that are loaded.
         paginator, page, page_keys, has_other_pages = super().paginate_queryset(keys, page_size)
-        page.object_list = self.order_queryset(self.get_base_queryset()).filter(pk__in=page_keys)
+        page.object_list = self.all_rows.filter(pk__in=page_keys)
         return paginator, page, page.object_list, has_other_pages

@@ -219,8 +219,6 @@ class SessionsAttended(Involvement[AttendanceMark]):
     organisation = ("registration__organisation",)
     only_narrows = True
     start = "attended_on"
-    last_date_label = "Dernière formation"
-    absence_label = "Aucune formation suivie"
     columns = (LastDate("Dernière formation"),)
     unaffected_by = ALL_EVENTS
 
@@ -268,11 +266,6 @@ class SessionsAttended(Involvement[AttendanceMark]):
     def filter_by_record(self, rows: QuerySet[AttendanceMark], reading: Reading) -> QuerySet[AttendanceMark]:
         rank = Window(RowNumber(), partition_by=F("slot__session"), order_by=("-slot__day", "-pk"))
         return super().filter_by_record(rows, reading).alias(rank=rank).filter(rank=1)
-
-    def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[AttendanceMark]:
-        at_site = Q(registration__organisation__parent=organisation)
-        rows = self.get_rows().filter(Q(registration__organisation=organisation) | at_site)
-        return self.filter_readable(rows, user).annotate(day=F(self.start))
 
     def prepare(self, rows: QuerySet[AttendanceMark], reading: Reading) -> QuerySet[AttendanceMark]:
         attendees = Registration.objects.filter(

@@ -40,6 +40,7 @@ from association.governance.qualifiers import (
     build_meeting_qualifier,
 )
 from association.involvements.asking import Asking, Link, Period
+from association.involvements.columns import LastDate
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
 from association.involvements.qualifiers import Choices, build_yes_no
 from association.involvements.registry import (
@@ -103,8 +104,7 @@ class Sittings(Involvement[Participant]):
     start = "meeting__starts_at"
     position = 30
     covers = ("governance.Presence.person",)
-    last_date_label = "Dernière présence en séance"
-    absence_label = "Aucune présence en séance"
+    columns = (LastDate("Dernière présence en séance"),)
     unaffected_by = ALL_EVENTS
 
     def get_rows(self) -> QuerySet[Participant]:
@@ -126,12 +126,6 @@ class Sittings(Involvement[Participant]):
         deputies = Mandate.objects.filter(organisation__in=keys, kind=Mandate.Kind.DEPUTY).values("person")
         presences = get_presences().filter(person__in=deputies, sat_for_id__in=keys)
         return rows.filter(is_convened | Q(pk__in=presences.values("participant")))
-
-    def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[Participant]:
-        """Count only a presence: neither an absence nor a proxy."""
-        came = Exists(Presence.objects.filter(participant=OuterRef("pk")))
-        rows = Participant.objects.of_held_meetings().filter(came, organisation=organisation)
-        return rows.annotate(day=TruncDate(self.start))
 
     def get_links(self, asking: Asking, period: Period) -> list[Link]:
         """Return the entries of those convened, then the same for whoever sat in their place."""

@@ -42,8 +42,6 @@ class SentEmails(Involvement[Message]):
     includes_sites = False
     start = "created_at"
     unaffected_by = ALL_EVENTS
-    last_date_label = "Dernier e-mail"
-    absence_label = "Aucun e-mail envoyé"
     columns = (LastDate("Dernier e-mail"),)
 
     def is_readable(self, reading: Reading) -> bool:
@@ -79,10 +77,6 @@ class SentEmails(Involvement[Message]):
             addresses = PersonEmail.objects.annotate(created_at=Subquery(latest.values("created_at")[:1]))
             links.append(Link(addresses.filter(created_at__isnull=False), "person"))
         return links
-
-    def get_dated_rows(self, organisation: OuterRef, user: User) -> QuerySet[Message]:
-        """Count the e-mails of every kind, since the list shows only a date."""
-        return get_sent_messages(organisation)
 
     def prepare(self, rows: QuerySet[Message], reading: Reading) -> QuerySet[Message]:
         return rows.defer("text", "html")

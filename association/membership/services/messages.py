@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Any
 
 from django.contrib.contenttypes.models import ContentType
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
@@ -32,14 +31,13 @@ def select_terms_with_message(messages: QuerySet[Message]) -> QuerySet[Represent
     return terms.annotate(created_at=Subquery(latest)).filter(created_at__isnull=False)
 
 
-def get_sent_messages(organisation_id: int | OuterRef) -> QuerySet[Message]:
+def get_sent_messages(organisation_id: int) -> QuerySet[Message]:
     """Return the e-mails sent to an organisation, or to its representatives during their term, newest first.
 
     Sign-in links and codes are left out. The messages are annotated with `day`.
     """
     types = ContentType.objects.get_for_models(Organisation, Person)
-    nested: Any = OuterRef(organisation_id) if isinstance(organisation_id, OuterRef) else organisation_id
-    terms = Representative.objects.filter(organisation=nested)
+    terms = Representative.objects.filter(organisation=organisation_id)
     during_term = terms.filter(
         Q(end_on=None) | Q(end_on__gte=OuterRef("day")),
         start_on__lte=OuterRef("day"),
