@@ -92,6 +92,7 @@ def test_count_gives_the_names_of_each_value_today_and_a_year_earlier(network, a
 
 
 @pytest.mark.both_databases
+@pytest.mark.slow
 @pytest.mark.parametrize("model", [Person, Organisation])
 def test_each_figure_of_each_dimension_opens_its_names(network, admin_user, model):
     name = model._meta.model_name
