@@ -123,6 +123,10 @@ class ListAction:
         """Return the French sentences that say what confirming does to the targets that are not left out."""
         return list(self.consequences)
 
+    def get_sample_images(self) -> Sequence[bytes]:
+        """Return the pages of the first document as PNG images. It is called after `get_targets()`."""
+        return ()
+
     def describe_emails(self, targets: Sequence[Target]) -> str:
         """Return the French sentence that says which e-mails will leave, or `NO_EMAIL`."""
         raise NotImplementedError

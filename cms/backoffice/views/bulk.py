@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import secrets
+from base64 import b64encode
 from contextlib import suppress
 from copy import copy
 from hashlib import sha256
@@ -200,6 +201,7 @@ class PreviewedActionView(ListActionView):
     def render_preview(self, form: forms.Form, preview: Preview) -> HttpResponse:
         context = super().get_context_data(form=form) | {
             "preview": preview,
+            "sample_images": [b64encode(image).decode() for image in self.action.get_sample_images()],
             "subject": f"Aperçu : {_describe_count(len(preview.accepted), len(preview.targets))}",
             "consequences": self.describe_consequences(preview),
             "button_label": self.action.button_label or self.label,
