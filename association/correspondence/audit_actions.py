@@ -12,7 +12,12 @@ FILING_ACTIONS = {
 }
 
 audit.register(
-    {"correspondence.send": "Envoi d’un message", **FILING_ACTIONS},
+    {
+        "correspondence.send": "Envoi d’un message",
+        "correspondence.print": "Impression d’un courrier",
+        "correspondence.delete_printed": "Courrier imprimé supprimé",
+        **FILING_ACTIONS,
+    },
     # Whoever may add an organisation reads its log, which would tell them of its confidential notes.
     view_permissions=dict.fromkeys(FILING_ACTIONS, ORGANISATIONS.change),
 )

@@ -37,10 +37,10 @@ def get_note_actions(row: Correspondence, user: User) -> list[Action]:
     """Return the links that correct and delete a note or a letter, if the user may."""
     if not row.is_editable_by(user):
         return []
-    return [
-        Action("Corriger", reverse("correspondence_correct", args=[row.pk])),
-        Action("Supprimer", reverse("correspondence_delete", args=[row.pk])),
-    ]
+    deletion = Action("Supprimer", reverse("correspondence_delete", args=[row.pk]))
+    if row.is_printed:
+        return [deletion]
+    return [Action("Corriger", reverse("correspondence_correct", args=[row.pk])), deletion]
 
 
 class CorrespondenceInvolvement(Involvement[Correspondence]):
@@ -113,7 +113,7 @@ class Messages(CorrespondenceInvolvement):
 
     def get_rows(self) -> QuerySet[Correspondence]:
         return Correspondence.objects.filter(
-            kind__in=[Correspondence.Kind.SENT, Correspondence.Kind.RECEIVED]
+            kind__in=[Correspondence.Kind.SENT, Correspondence.Kind.PRINTED, Correspondence.Kind.RECEIVED]
         )
 
     def prepare(self, rows: QuerySet[Correspondence], reading: Reading) -> QuerySet[Correspondence]:

@@ -36,10 +36,6 @@ class CorrespondenceQuerySet(models.QuerySet["Correspondence"]):
         """Filter the rows in which each word of a text begins a word, whatever its case and accents."""
         return self.filter(*(Q(search_text__contains=f" {term}") for term in get_search_terms(text)))
 
-    def filed(self) -> Self:
-        """Filter the notes and the letters, which belong to one record and can be corrected."""
-        return self.filter(kind__in=Correspondence.FILED_KINDS)
-
     def sent(self) -> Self:
         return self.filter(kind=Correspondence.Kind.SENT)
 
@@ -49,6 +45,7 @@ class Correspondence(models.Model):
 
     class Kind(models.TextChoices):
         SENT = "sent", "Message envoyé"
+        PRINTED = "printed", "Courrier imprimé"
         RECEIVED = "received", "Courrier reçu"
         NOTE = "note", "Note"
         TEST = "test", "Test"
@@ -58,7 +55,7 @@ class Correspondence(models.Model):
     kind = models.CharField("type", max_length=10, choices=Kind, default=Kind.SENT)
     dated_on = models.DateField("date", default=today)
     subject = models.CharField("objet", max_length=200, blank=True)
-    #: The text of a message that was sent, as the HTML that `rules.clean_body()` returns.
+    #: The text of a message that was sent or printed, as the HTML that `rules.clean_body()` returns.
     body = models.TextField("texte", blank=True)
     #: What a colleague typed, alone or about a letter, as plain text.
     note = models.TextField("note", blank=True)
@@ -118,6 +115,10 @@ class Correspondence(models.Model):
         return self.kind in self.FILED_KINDS
 
     @property
+    def is_printed(self) -> bool:
+        return self.kind == self.Kind.PRINTED
+
+    @property
     def is_confidential(self) -> bool:
         """Whether it is a note or a letter that some of those who open its record cannot read."""
         return self.is_filed and self.read_permission in access.CONFIDENTIAL_PERMISSIONS
@@ -131,8 +132,8 @@ class Correspondence(models.Model):
         return self.organisations.first() or self.people.first()
 
     def is_editable_by(self, user: User) -> bool:
-        """Return whether a user who reads it may correct or delete it."""
-        if not self.is_filed:
+        """Return whether a user who reads it may delete it or, if it is filed, correct it."""
+        if not (self.is_filed or self.is_printed):
             return False
         return self.author_id == user.pk or access.can_change_record(user, self.read_permission)
 

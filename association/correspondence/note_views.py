@@ -82,9 +82,11 @@ class NoteBoxMixin(_View):
 class NoteActionView(ActionView):
     """The base view of an action on a note or a letter, which returns to its record."""
 
+    kinds: tuple[str, ...] = Correspondence.FILED_KINDS
+
     @cached_property
     def note(self) -> Correspondence:
-        readable = Correspondence.objects.filed().visible_to(self.request.user)
+        readable = Correspondence.objects.filter(kind__in=self.kinds).visible_to(self.request.user)
         note = readable.filter(pk=self.kwargs["pk"]).first()
         if note is None:
             raise Http404
@@ -158,8 +160,11 @@ class DeleteNoteView(NoteActionView):
     icon = "bin"
     is_destructive = True
     success_message = "la suppression est enregistrée."
+    kinds = (*Correspondence.FILED_KINDS, Correspondence.Kind.PRINTED)
 
     def get_consequences(self) -> list[str]:
+        if self.note.is_printed:
+            return [f"Le courrier « {self.note} » est effacé des fiches de tous ses destinataires."]
         if self.is_letter:
             return [f"Le courrier « {self.note} », son fichier et sa note sont effacés définitivement."]
         text = Truncator(self.note.note).chars(RECALLED_LENGTH)

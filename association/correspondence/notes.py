@@ -128,7 +128,7 @@ def correct_note(
 
 @transaction.atomic
 def delete_note(*, note: Correspondence, user: User) -> None:
-    """Delete a note, or a letter with its file. A second call does nothing.
+    """Delete a note, a letter with its file, or the trace of a printed one. A second call does nothing.
 
     Raises:
         BusinessRuleError: The user may not delete it.
@@ -136,7 +136,9 @@ def delete_note(*, note: Correspondence, user: User) -> None:
     locked = _lock(note, user)
     if locked is None:
         return
-    if record := locked.get_record():
+    if locked.is_printed:
+        audit.record(locked, "correspondence.delete_printed", user=user)
+    elif record := locked.get_record():
         is_note = locked.kind == Correspondence.Kind.NOTE
         action = "correspondence.delete_note" if is_note else "correspondence.delete_letter"
         audit.record(record, action, user=user)

@@ -105,6 +105,14 @@ def get_author_name(user: User) -> str:
     return str(person) if person else user.get_full_name()
 
 
+def format_sender(author_name: str) -> str:
+    """Return the From header of an e-mail that somebody wrote: their name, at the site's address."""
+    network = get_current_identity().name
+    name = f"{author_name} ({network})" if author_name else network
+    _, site_address = parseaddr(settings.DEFAULT_FROM_EMAIL)
+    return f'"{quote(name[:MAX_SENDER_NAME_LENGTH])}" <{site_address}>'
+
+
 def _get_topics(addressees: Sequence[Addressee]) -> list[str]:
     return sorted({addressee.topic for addressee in addressees if addressee.topic})
 
@@ -150,10 +158,7 @@ class _Mailer:
 
     def __init__(self, message: Correspondence) -> None:
         self.message = message
-        network = get_current_identity().name
-        name = f"{message.author_name} ({network})" if message.author_name else network
-        _, site_address = parseaddr(settings.DEFAULT_FROM_EMAIL)
-        self.sender = f'"{quote(name[:MAX_SENDER_NAME_LENGTH])}" <{site_address}>'
+        self.sender = format_sender(message.author_name)
         linked = message.files.filter(is_linked=True).annotate(size=Length("content"))
         self.context = {
             "message": message,

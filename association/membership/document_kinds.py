@@ -6,9 +6,10 @@ from django.utils import timezone
 
 from association.membership.documents import render_signature_proof
 from association.membership.models import OnlineSignature
+from association.membership.postal.documents import render_labels, render_letter_preview, render_letters
 from association.membership.year_statement.documents import TITLE, render_statement
 from association.membership.year_statement.editions import Edition
-from cms.documents.kinds import declare_issued, has_permission
+from cms.documents.kinds import declare_issued, declare_working_copy, has_permission
 
 
 def can_read_every_statement(user: Any, organisation: Any) -> bool:
@@ -39,3 +40,6 @@ CERTIFICATE = declare_issued(
     render=refuse_certificate,
     can_read=has_permission("membership.change_membership"),
 )
+declare_working_copy(render_letters, "The records keep the text. The signed letter is the one on paper.")
+declare_working_copy(render_letter_preview, "It is shown before anything is printed.")
+declare_working_copy(render_labels, "They are stuck on envelopes, and prove nothing.")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
+from datetime import date
 from difflib import get_close_matches
 from functools import cache, lru_cache
 from pathlib import Path
@@ -13,6 +14,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from association.organisations.rules.display_names import recase_town
 from association.organisations.rules.places import get_postcode_department
 from association.records.names import normalize_for_search
+from cms.core.french import french_date
 
 if TYPE_CHECKING:
     from association.organisations.models.reference import Department
@@ -28,6 +30,8 @@ MAX_OUTSIDE_SUGGESTIONS = 3
 #: A name is doubtful if a town this many times larger bears it, or starts with it: « Valence », « Aix ».
 DOUBTFUL_SIZE_RATIO = 5
 CEDEX_PATTERN = re.compile(r"\s+c[eé]dex\s?(\d{0,2})$", re.IGNORECASE)
+#: The postcode and the town at the end of a line of an address.
+TOWN_PATTERN = re.compile(r"\b(\d{5})[ ]+([^\d\s][^\r\n,]*)")
 
 
 class Town(NamedTuple):
@@ -311,6 +315,15 @@ def get_postal_town_name(postcode: str, town: str, department: str | None = "") 
     name = get_official_town_name(postcode, town, department)
     cedex = CEDEX_PATTERN.search(town)
     return f"{name} Cedex {cedex[1]}".rstrip() if cedex else name
+
+
+def format_place_and_date(address: str, day: date) -> str:
+    """Return « Toulouse, le 12 mars 2026 », or the date alone if the address names no town."""
+    towns = TOWN_PATTERN.findall(address)
+    if not towns:
+        return f"Le {french_date(day)}"
+    postcode, town = towns[-1]
+    return f"{get_official_town_name(postcode, town.strip())}, le {french_date(day)}"
 
 
 def format_with_town(place: object, town: str) -> str:

@@ -89,11 +89,18 @@ def compile(
 
 def compile_png(template_name: str, data: dict) -> bytes:
     """Render a template of one page as a PNG image, sharp enough to be printed."""
+    [image] = compile_page_images(template_name, data, ppi=200)
+    return image
+
+
+def compile_page_images(template_name: str, data: dict, *, ppi: int) -> list[bytes]:
+    """Render each page of a template as a PNG image, with `ppi` pixels an inch."""
     json_data = json.dumps(to_template_value(data | _get_common_data()))
     with _open_template_folder() as folder:
-        return TYPESETTER.typeset(
-            input=folder / template_name, root=folder, sys_inputs={"data": json_data}, format="png", ppi=200
+        images: bytes | list[bytes] = TYPESETTER.typeset(
+            input=folder / template_name, root=folder, sys_inputs={"data": json_data}, format="png", ppi=ppi
         )
+    return images if isinstance(images, list) else [images]
 
 
 @contextmanager

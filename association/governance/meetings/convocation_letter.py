@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import dataclass
 from datetime import date
 
@@ -24,15 +23,13 @@ from association.governance.votes.posts import group_by_post
 from association.governance.votes.rules.seat_allocation import ElectionMethod
 from association.governance.votes.seat_terms import SeatTerms
 from association.meetings.schedule import format_long_date, format_meeting_time
-from association.organisations.towns import get_official_town_name
+from association.organisations.towns import format_place_and_date
 from association.people.models import Person
 from cms.core.dated import today
 from cms.core.french import add_article, format_count, french_date
 from cms.documents import pdf
 from cms.mail.identity import get_current_identity
 
-#: The postcode and the town at the end of a line of an address.
-TOWN_PATTERN = re.compile(r"\b(\d{5})[ ]+([^\d\s][^\r\n,]*)")
 #: The office of a president, agreed with their title.
 PRESIDENT_OFFICES: dict[str, str] = {Person.Title.MRS: "Présidente", Person.Title.MR: "Président"}
 #: The office under a signature when nothing says how to agree it.
@@ -121,9 +118,7 @@ def _get_letter_data(meeting: Meeting, sent_on: date | None) -> dict:
         "when": capfirst(format_meeting_time(meeting)),
         "subject": f"{noun} {wording['occasion']}",
         "addressees": f"Aux membres {format_body_complement(meeting.body)}",
-        "place_and_date": _format_place_and_date(
-            network.postal_address, sent_on or _get_letter_date(meeting)
-        ),
+        "place_and_date": format_place_and_date(network.postal_address, sent_on or _get_letter_date(meeting)),
         "opening": network.openings.get("body_convocation_opening", ""),
         "note": meeting.convocation_note,
         "link": "" if meeting.mode == Meeting.Mode.ON_SITE else meeting.link,
@@ -152,15 +147,6 @@ def _get_letter_data(meeting: Meeting, sent_on: date | None) -> dict:
 def _get_letter_date(meeting: Meeting) -> date:
     """Return the day when the meeting was convened or moved, or today for a draft."""
     return timezone.localdate(meeting.answers_reset_at or meeting.convened_at)
-
-
-def _format_place_and_date(address: str, day: date) -> str:
-    """Return « Toulouse, le 12 mars 2026 », or the date alone if the address names no town."""
-    towns = TOWN_PATTERN.findall(address)
-    if not towns:
-        return f"Le {french_date(day)}"
-    postcode, town = towns[-1]
-    return f"{get_official_town_name(postcode, town.strip())}, le {french_date(day)}"
 
 
 def _describe_occasion(meeting: Meeting) -> str:

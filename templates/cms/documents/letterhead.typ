@@ -38,7 +38,9 @@ Démonstration~: ce document est inventé.
 ])
 }
 
-#let foot(network, footnote: "") = {
+#let page-of-total = context [Page #counter(page).display() sur #counter(page).final().first()]
+
+#let foot(network, footnote: "", page-number: page-of-total) = {
 set text(size: 8pt, fill: soft)
 set par(spacing: 0.6em) if footnote != ""
 if footnote != "" { par(footnote) }
@@ -54,13 +56,13 @@ grid(
 columns: (1fr, auto),
 column-gutter: 12pt,
 parts.join(" · "),
-context [Page #counter(page).display() sur #counter(page).final().first()],
+page-number,
 )
 }
 
 // The frame: the network's name, the title as the one heading of level one, numbered pages.
 // `cover` replaces the name and the title, and must hold that heading.
-#let letter(title: "", reference: "", cover: none, footnote: "", body) = {
+#let letter(title: "", reference: "", cover: none, footnote: "", page-number: page-of-total, body) = {
 // A document read aloud has a title (PDF/UA-1 wants one too).
 let title = if title.trim() == "" { data.network.name } else { title }
 set document(title: title, author: data.network.name)
@@ -69,7 +71,7 @@ set par(leading: 0.65em, spacing: 0.9em, justify: false)
 set page(
 paper: "a4",
 margin: (x: 22mm, top: 22mm, bottom: 26mm),
-footer: foot(data.network, footnote: footnote),
+footer: foot(data.network, footnote: footnote, page-number: page-number),
 header: if data.demo {
 align(right, text(size: 8pt, fill: madder)[Démonstration~: document inventé])
 },
