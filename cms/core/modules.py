@@ -113,6 +113,7 @@ ALWAYS_ON = (
     "association.finance.backoffice.after_restore",
     "newsletter.audiences.public.SubscriptionPreferencesView",
     "newsletter.audiences.public.UnsubscribeView",
+    "newsletter.audiences.invitation_opt_out",
     "knowledge.following.public.UnfollowView",
     "newsletter.sending.private_issues",
     "newsletter.sending.relay_webhook",

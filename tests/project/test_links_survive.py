@@ -149,6 +149,7 @@ def get_sent_links():
         "sign_up_confirm": (SignUpLink(SignUpLink.get_queryset().get()).token, None),
         "order_page": (OrderLink(OrderLink.get_queryset().get()).token, None),
         "follow_page_confirm": (ConfirmFollowingLink(get_first_row("knowledge.Follower")).token, None),
+        "invitation_opt_out": (registration_data.get_opt_out_token(), None),
         "unfollow_page": (UnfollowLink(get_first_row("knowledge.Follower")).token, None),
         "newsletter_confirm": (
             newsletter_links.make_subscription_token("a@exemple.invalid", newsletter),

@@ -56,7 +56,13 @@ class WithdrawTalk(Outcome[CourseSession]):
     label = "Se retire du programme"
     permission = CHANGE_COURSES
     stage = 55
-    unwatched = ("announced_to_speakers", "registered_seats", "notified_snapshot", "needs_notification")
+    unwatched = (
+        "announced_to_speakers",
+        "announced_to_invitees",
+        "registered_seats",
+        "notified_snapshot",
+        "needs_notification",
+    )
 
     def is_possible(self, row: CourseSession, change: Change) -> bool:
         return _is_first_talk(row, change)

@@ -18,6 +18,7 @@ audit.register(
         "registration.claim": "Place commandée pour une personne déjà inscrite",
         "registration.join_order": "Place mise sur une commande",
         "registration.close_claim": "Ligne retirée de la commande",
+        "registration.invite": "Invitation à s’inscrire",
         "registration.told": "Personne prévenue",
         "registration.write": "E-mail envoyé",
         "registration.note_by_link": "Présence ou absence enregistrée",

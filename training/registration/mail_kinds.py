@@ -36,6 +36,16 @@ for name, label in MAIL_KIND_LABELS.items():
         resend_advice="La personne retrouve sa page dans Mon espace.",
         permission="registration.view_registration",
     )
+for name, label in {
+    "invitation": "Invitation à une formation ou à un événement",
+    "invitation_changed": "Changement ou annulation, annoncé après une invitation",
+}.items():
+    kinds.register(
+        f"registration.{name}",
+        label,
+        resend_advice="Corrigez l’adresse, puis invitez de nouveau depuis la liste, ou utilisez « Écrire ».",
+        permission="registration.view_registration",
+    )
 kinds.register(
     "registration.speaker",
     "Changement ou annulation, annoncé à un intervenant",

@@ -37,7 +37,11 @@ PARTS = {
     "cms/mail/emails/terms_noted.html",
 }
 #: The layouts that several e-mails share. Each of those has its own subject.
-LAYOUTS = {BASE, "training/registration/emails/speaker_base.html"}
+LAYOUTS = {
+    BASE,
+    "training/registration/emails/invitation_base.html",
+    "training/registration/emails/speaker_base.html",
+}
 ALL = sorted(str(path.relative_to(FOLDER)) for path in FOLDER.glob("**/emails/**/*.html"))
 MESSAGES = [name for name in ALL if name not in PARTS | LAYOUTS]
 LINK = "http://testserver/compte/lien/cle-4f/"

@@ -3,6 +3,7 @@
 from django.core.files.base import ContentFile
 from django.utils import timezone
 
+from cms.mail.services import queue_raw_email
 from tests import factories
 from training.catalogue.models import CourseSession
 from training.registration.models import (
@@ -16,12 +17,14 @@ from training.registration.services.attendance_sheet_link import AttendanceSheet
 from training.registration.services.certificates import sync_certificate
 from training.registration.services.feedback import FeedbackLink
 from training.registration.services.guests import OrderLink, SignUpLink
+from training.registration.services.inviting import INVITATION_KIND, OptOutLink
 from training.registration.services.links import RegistrationLink, make_badge_code
 from training.registration.services.registering import register
 from training.registration.services.session_documents import add_session_document
 
 #: This marker goes in sign-up answers, which only training managers may read.
 SIGNING_UP = "ROSSIGNOL"
+INVITED = "conviee@exemple.invalid"
 
 
 def populate(canary):
@@ -46,6 +49,9 @@ def populate(canary):
         ordered_by="Claude Petit",
         confirmed_at=timezone.now(),
     )
+    queue_raw_email(
+        kind=INVITATION_KIND, to=INVITED, subject="Invitation", text="Venez.", related_record=session
+    )
     SignUpTerms.objects.create(course=session.course)
     attendance_sheet = ContentFile(b"%PDF-1.4 " + canary.encode(), "feuille.pdf")
     add_session_document(session=session, kind="attendance", file=attendance_sheet)
@@ -66,7 +72,12 @@ def get_attendance_sheet_token():
     return AttendanceSheetLink(get_session(), trainer).token, trainer
 
 
+def get_opt_out_token():
+    return OptOutLink(get_session(), INVITED).token
+
+
 URL_PARAMETERS = {
+    ("/lettre/invitations/", "token"): get_opt_out_token,
     ("/admin/registration/session/", "pk"): lambda: get_session().pk,
     ("/admin/registration/", "pk"): lambda: get_first_registration().pk,
     ("/admin/registration/certificat/", "pk"): lambda: get_first_registration().pk,

@@ -66,8 +66,10 @@ from training.catalogue.services import update_session_dates
 from training.catalogue.timetable import format_towns
 from training.charter.backoffice.course_part import CharterPart
 from training.registration.backoffice.detail_parts import RegistrationsPart
+from training.registration.backoffice.invitations_part import InvitationsPart
 from training.registration.backoffice.materials import MaterialsPart, MaterialsView
 from training.registration.backoffice.notification_recipients import (
+    describe_notified_invitees,
     describe_notified_registrants,
     describe_notified_speakers,
 )
@@ -141,6 +143,7 @@ class CancelSessionView(TransitionView):
             "La session reste visible, avec la mention « Annulée » et le motif.",
             describe_notified_registrants(self.object.registrations),
             *describe_notified_speakers(self.object),
+            *describe_notified_invitees(self.object),
             *self.describe_money(),
             "Elle apparaîtra comme annulée dans les agendas abonnés à leur prochaine mise à jour.",
         ]
@@ -263,7 +266,7 @@ class BaseSessionInspectView(RecordInspectView):
 
 
 #: training.quality appends the part that shows the quality evidence of a session.
-SESSION_PARTS = [ParticipantsPart, RegistrationsPart, OrdersPart, SalesPart, MaterialsPart]
+SESSION_PARTS = [ParticipantsPart, RegistrationsPart, InvitationsPart, OrdersPart, SalesPart, MaterialsPart]
 
 
 class SessionInspectView(DetailPartsMixin, BaseSessionInspectView):

@@ -83,6 +83,8 @@ class CourseSession(Venue, QuickClusterableModel):
     announced_to_speakers = models.JSONField(
         "session annoncée aux intervenants", default=dict, editable=False
     )
+    #: What those who were invited last heard. See registration/services/inviting.py.
+    announced_to_invitees = models.JSONField("session annoncée aux invités", default=dict, editable=False)
 
     starts_at = models.DateTimeField("début", null=True, editable=False)
     ends_at = models.DateTimeField("fin", null=True, editable=False)

@@ -13,6 +13,7 @@ from cms.mail.counts import describe_planned_emails
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
 from training.registration.services.attendance_sheet_link import get_session_trainers
+from training.registration.services.inviting import get_invitations, get_invitees
 from training.registration.services.notifications import needs_phone_call
 from training.registration.services.speaker_notices import is_announced
 
@@ -51,6 +52,14 @@ def describe_notified_speakers(session: CourseSession) -> list[str]:
     if others:
         sentences.append(f"Intervenants à prévenir vous-même : {format_list(others)}.")
     return sentences
+
+
+def describe_notified_invitees(session: CourseSession) -> list[str]:
+    """Return the French sentence that says how many of those who were only invited are told, if any."""
+    if not session.announced_to_invitees or session.has_ended():
+        return []
+    count = len(get_invitees(session, get_invitations(session)))
+    return [f"Personnes invitées et non inscrites, prévenues par e-mail : {count}."] if count else []
 
 
 def add_notify_field(form: forms.BaseForm, course: Course, advice: str = PROGRAMME_ADVICE) -> forms.BaseForm:

@@ -20,6 +20,7 @@ from training.registration.models import Registration
 from training.registration.rules.deadlines import has_missed_too_many_offers
 from training.registration.rules.lifecycle import RegistrationTransition, State
 from training.registration.services import attendance, order_claims, orders, seats, waiting_list
+from training.registration.services.inviting import notify_invitees_of_cancellation
 from training.registration.services.notifications import get_cancellation_deadline
 from training.registration.services.options import Actor, apply_change, check_places_left, plan_change
 from training.registration.services.order_notifications import (
@@ -256,6 +257,7 @@ def cancel_all(session: CourseSession, user: User | None = None) -> int:
     Nothing stays owed, not even by those who had cancelled late.
     """
     notify_speakers_of_cancellation(session, told=notify_payers_and_orderers(session=session))
+    notify_invitees_of_cancellation(session)
     credit_seats(session.registrations.all(), "Session annulée", user)
     Fee.objects.filter(registration__session=session).update(is_cancelled_late=False)
     registrations = list(session.registrations.filter(state__in=State.upcoming()).order_by("pk"))

@@ -26,6 +26,7 @@ from training.registration.rules.changes import (
     must_be_announced,
 )
 from training.registration.rules.lifecycle import State
+from training.registration.services.inviting import notify_invitees_of_changes
 from training.registration.services.notifications import (
     add_agreed_price,
     get_session_snapshot,
@@ -108,11 +109,15 @@ def _without_video_link(snapshot: dict) -> dict:
 
 
 def notify_session_changes(*, session: CourseSession, automatic: bool = False) -> int:
-    """E-mail the changes to the participants, payers, orderers and speakers, and count the e-mails."""
+    """E-mail the changes to the participants, payers, orderers and speakers, and count the e-mails.
+
+    Those who were only invited are left to the worker, and are not counted.
+    """
     count = 0
     for registration in pace(get_unnotified_changes(session, automatic=automatic)):
         if _notify_participant(registration):
             count += 1
+    notify_invitees_of_changes(session=session)
     told = notify_payers_and_orderers(session=session)
     return count + len(told) + notify_speakers_of_changes(session=session, told=told)
 
@@ -191,6 +196,7 @@ def notify_all_session_changes(now: datetime | None = None) -> int:
         Q(registrations__state__in=State.upcoming())
         | Q(registrations__fee__is_cancelled_late=True)
         | ~Q(announced_to_speakers={})
+        | ~Q(announced_to_invitees={})
     )
     sessions = upcoming.filter(is_awaited).distinct().select_related("course")
     count = 0

@@ -1,0 +1,167 @@
+"""Who is invited to a session, what they read, and what they hear when it changes."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from association.correspondence.audiences import Addressee
+from association.people.models import Person
+from cms.core.dated import today
+from cms.core.french import french_date
+from cms.mail.models import Message
+from newsletter.audiences.services.preferences import record_preference
+from newsletter.audiences.services.suppression_list import suppress
+from tests.clock import advance_clock
+from tests.effects import record_effects
+from tests.factories import OrganisationFactory
+from tests.training.factories import create_course, create_session
+from tests.training.registration.helpers import InlineTask
+from tests.training.rows import create_nurse, create_seat, refused, reload, update
+from training.catalogue.services import cancel_session, update_session_dates
+from training.registration.services import changes, inviting
+
+
+@pytest.fixture(autouse=True)
+def _notices_leave_at_once(monkeypatch, site):
+    monkeypatch.setattr(inviting, "send_notices", InlineTask(inviting.send_notices.func))
+
+
+def invite(session, person, user, **options):
+    addressee = Addressee.for_person(person) if isinstance(person, Person) else person
+    return inviting.invite(session=session, addressee=addressee, user=user, **options)
+
+
+def find_obstacles(session, *people, **options):
+    return inviting.find_obstacles(session, [Addressee.for_person(person) for person in people], **options)
+
+
+def get_notices(effects):
+    return {
+        row.address: " ".join(row.text.split())
+        for row in effects.messages
+        if row.kind == inviting.NOTICE_KIND
+    }
+
+
+def announce():
+    with record_effects() as effects:
+        changes.notify_all_session_changes(timezone.now() + timedelta(hours=1))
+    return get_notices(effects)
+
+
+def move(session, days):
+    session.slots.update(day=today() + timedelta(days=days))
+    update_session_dates(reload(session))
+
+
+def test_invitation_gives_the_session_and_its_link_and_registers_nobody(event, staff):
+    person = create_nurse("Aubry")
+    with record_effects() as effects:
+        invite(event, person, staff, note="Venez <b>tous</b>.")
+    assert effects.actions == ["registration.invite"]
+    assert effects.emails == [("registration.invitation", "aubry@chu.invalid")]
+    [message] = effects.messages
+    assert (message.recipient_id, message.reply_to) == (person.pk, staff.email)
+    for words in ("Venez &lt;b&gt;", event.course.title, f"/formation/session/{event.pk}/", "Anne Aubry"):
+        assert words in message.html
+    assert french_date(event.starts_on) in message.html
+    assert not event.registrations.exists()
+
+
+def test_session_must_be_published_and_open(event, staff):
+    person = create_nurse("Aubry")
+    draft = create_session(create_course("Brouillon"))
+    assert inviting.get_open_sessions() == [event]
+    with refused("pas publiée"):
+        invite(draft, person, staff)
+    update(event, closes_at=timezone.now())
+    assert inviting.get_open_sessions() == []
+    with refused("closes"):
+        invite(event, person, staff)
+
+
+def test_each_person_left_out_has_a_reason(event, staff):
+    objector = create_nurse("Faure", email="secretariat@chu.invalid")
+    record_preference(subscriber=objector, newsletter=None, is_subscribed=False, source="staff", address="")
+    suppress(address="garnier@chu.invalid", reason="gone")
+    cases = [
+        (create_nurse("Aubry"), ""),
+        (create_seat(event, "Blanc", "cancelled").person, ""),
+        (create_nurse("Bis", email="aubry@chu.invalid"), inviting.SHARED_MAILBOX),
+        (create_seat(event, "Colin", "waiting").person, "a déjà une inscription (en liste d’attente)"),
+        (create_nurse("Denis", email=None), "aucune adresse e-mail"),
+        (create_nurse("Evrard", departed_on=today()), "ne fait plus partie du réseau"),
+        (create_nurse("Voisine", email="secretariat@chu.invalid"), inviting.OPTED_OUT),
+        (objector, inviting.OPTED_OUT),
+        (create_nurse("Garnier"), inviting.OPTED_OUT),
+        (
+            create_nurse("Henry", source=Person.GENERAL_PUBLIC),
+            "personne connue uniquement par un événement grand public",
+        ),
+    ]
+    people, obstacles = zip(*cases, strict=True)
+    assert find_obstacles(event, *people) == list(obstacles)
+    with refused("refusé les envois"):
+        invite(event, objector, staff)
+
+
+def test_mailbox_is_invited_once_unless_asked_again_on_another_day(event, staff):
+    person = create_nurse("Aubry")
+    first = invite(event, person, staff)
+    with refused("aujourd’hui"):
+        invite(event, create_nurse("Bis", email="aubry@chu.invalid"), staff, again=True)
+    advance_clock(timedelta(days=1))
+    person.emails.update(address="nouvelle@chu.invalid")
+    with refused("déjà envoyée le"):
+        invite(event, person, staff)
+    assert find_obstacles(event, person, again=True) == [""]
+    update(first, state="rejected")
+    assert find_obstacles(event, person) == [""]
+
+
+def test_those_invited_hear_once_of_a_new_day_and_never_of_a_new_room(event, staff):
+    registered, objector = create_nurse("Blanc"), create_nurse("Colin")
+    contact = Addressee("direction@chu.invalid", organisation=OrganisationFactory())
+    for addressee in (create_nurse("Aubry"), registered, objector, contact):
+        invite(event, addressee, staff)
+    create_seat(event, registered)
+    suppress(address="colin@chu.invalid", reason="objection")
+    update(event, place="Salle 2")
+    assert announce() == {}
+    move(event, 58)
+    notices = announce()
+    assert sorted(notices) == ["aubry@chu.invalid", "direction@chu.invalid"]
+    for days in (30, 58):
+        assert french_date(today() + timedelta(days=days)) in notices["aubry@chu.invalid"]
+    assert announce() == {}
+
+
+def test_whoever_is_invited_after_a_move_is_not_told_of_it(event, staff):
+    invite(event, create_nurse("Aubry"), staff)
+    move(event, 58)
+    with record_effects() as effects:
+        invite(event, create_nurse("Blanc"), staff)
+    assert (list(get_notices(effects)), announce()) == (["aubry@chu.invalid"], {})
+
+
+def test_cancellation_withdraws_unsent_invitations_and_follows_the_others(event, staff):
+    update(invite(event, create_nurse("Aubry"), staff), state="accepted")
+    unsent = invite(event, create_nurse("Blanc"), staff)
+    with record_effects() as effects:
+        cancel_session(session=event, reason="Grève.")
+    [(address, text)] = get_notices(effects).items()
+    assert (address, "n’aura pas lieu. Grève." in text) == ("aubry@chu.invalid", True)
+    assert reload(unsent).state == Message.State.CANCELLED
+
+
+def test_link_of_an_invitation_stops_the_next_ones_by_post_only(
+    event, lesson, staff, client, disable_modules
+):
+    person = create_nurse("Aubry")
+    url = invite(event, person, staff).headers["List-Unsubscribe"].strip("<>")
+    assert "Me désinscrire" in client.get(url).text
+    assert find_obstacles(lesson, person) == [""]
+    disable_modules("newsletters")
+    assert client.post(url, {"List-Unsubscribe": "One-Click"}).status_code == 200
+    assert find_obstacles(lesson, person) == [inviting.OPTED_OUT]
