@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from functools import partial
-from operator import attrgetter
 
 import django_filters
 from django import forms
-from django.db.models import FloatField, Model, Q, QuerySet, Value
+from django.db.models import FloatField, Q, QuerySet, Value
 from django.db.models.functions import Cast, Coalesce
 from django.db.models.lookups import GreaterThanOrEqual, IContains, In, LessThanOrEqual
 from wagtail.admin.widgets import AdminDateInput
@@ -22,28 +21,19 @@ from cms.backoffice.transitions import TransitionView
 from cms.imports.columns import CLEAR_FIELD_MARKER
 
 
-def _load_definitions(model: type[Model], relation: str) -> CustomFieldSet:
-    return CustomFieldSet(model._meta.get_field(relation).related_model if relation else model)
-
-
 class CustomColumnsMixin:
     """Mixin for a `RecordViewSet`, which adds the custom fields to its export and to « Colonnes »."""
 
-    #: The foreign key to the record that has the custom fields, if it is not the row. Select it in the query.
-    custom_fields_relation = ""
-
     def get_export_columns(self, user):
         columns = super().get_export_columns(user)
-        relation = self.custom_fields_relation
-        definitions = _load_definitions(self.model, relation)
-        get_values = attrgetter(f"{relation}.custom_values".lstrip("."))
+        definitions = CustomFieldSet(self.model)
         headings = [heading for heading, _ in columns]
         if definitions.tags:
-            columns.append((TAGS_LABEL, lambda row: definitions.format_tags(get_values(row))))
+            columns.append((TAGS_LABEL, lambda row: definitions.format_tags(row.custom_values)))
         return columns + [
             (
                 get_heading(field, headings),
-                lambda row, field=field: field.to_python(get_values(row).get(field.key)),
+                lambda row, field=field: field.to_python(row.custom_values.get(field.key)),
             )
             for field in definitions.fields
         ]
@@ -52,22 +42,17 @@ class CustomColumnsMixin:
 class CustomFiltersMixin:
     """Mixin for a filter set, which adds a filter on tags and one or two filters per custom field."""
 
-    #: The foreign key to the record that has the custom fields, if it is not the row.
-    custom_fields_relation = ""
-
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        relation = self.custom_fields_relation
-        definitions = _load_definitions(self.queryset.model, relation)
-        path = f"{relation}__" if relation else ""
+        definitions = CustomFieldSet(self.queryset.model)
         if definitions.tags:
             self.filters["tags"] = _build_choice_filter(
                 TAGS_LABEL,
                 definitions.tag_choices,
-                lambda keys: Q((f"{path}custom_values__has_any_keys", keys)),
+                lambda keys: Q(custom_values__has_any_keys=keys),
             )
         for field in definitions.fields:
-            self.filters.update(_build_filters(field, path))
+            self.filters.update(_build_filters(field))
 
 
 def _apply_condition(build: Callable, queryset: QuerySet, name: str, value: object) -> QuerySet:
@@ -80,9 +65,9 @@ def _build_choice_filter(label: str, choices: Iterable, build: Callable) -> djan
     )
 
 
-def _build_filters(field: CustomField, path: str) -> dict[str, django_filters.Filter]:
+def _build_filters(field: CustomField) -> dict[str, django_filters.Filter]:
     """Return the filters of one field, by URL parameter. A number or a date has one for each bound."""
-    stored = field.get_expression(path)
+    stored = field.get_expression()
     if field.kind == CustomField.Kind.TEXT:
         method = partial(_apply_condition, partial(IContains, stored))
         return {field.key: django_filters.CharFilter(label=field.label, method=method)}

@@ -95,19 +95,18 @@ def test_global_search_opens_from_the_keyboard_and_updates_while_typing(
 
 def test_list_is_filtered_then_its_selection_is_admitted(open_page_as_role, records, find_defects):
     page = open_page_as_role(Role.MEMBERSHIP_ADMINISTRATOR)
-    page.goto(reverse("membership:index"))
-    page.locator("summary", has_text="Statut").click()
-    page.get_by_role("checkbox", name="Candidat", exact=True).check()
+    page.goto(reverse("organisation:index"))
+    page.get_by_role("link", name="Candidats").click()
     expect(page.get_by_role("row", name="Clinique des Tilleuls")).to_be_visible()
     expect(page.get_by_text("1 résultat")).to_be_visible()
-    page.keyboard.press("Escape")
     page.get_by_label("Sélectionner toute la page").check()
     page.locator("summary", has_text="Agir sur 1 ligne cochée").click()
     assert find_defects(page) == []
     page.get_by_role("button", name="Admettre").click()
     page.get_by_label("Décision").fill("Conseil d’administration")
+    page.get_by_role("button", name="Voir l’aperçu").click()
     page.get_by_role("button", name="Admettre").click()
-    expect(page.get_by_role("row", name="Clinique des Tilleuls")).to_contain_text("admission est enregistrée")
+    expect(page.get_by_text("Action effectuée")).to_be_visible()
     assert find_defects(page) == []
 
 

@@ -32,7 +32,6 @@ from association.questions.question import Condition, Group, dump_question
 from cms.backoffice.bars import BarPart, SummaryBar
 from cms.backoffice.display import EuroColumn
 from cms.backoffice.filters import AS_OF_DATE_PARAM
-from cms.backoffice.views.bulk import SELECTION_PARAM
 from cms.backoffice.views.listing import PK_PLACEHOLDER
 from cms.backoffice.views.tables import RecordTable
 from cms.core.dated import active_on_q
@@ -77,11 +76,7 @@ UNPAID_STATES = frozenset({"unpaid", *DueState.unsettled()})
 
 class OrganisationListView(QuestionIndexView):
     results_template_name = "association/membership/backoffice/organisation_results.html"
-
-    @property
-    def default_question(self) -> Group:  # type: ignore[override]
-        """The present members, unless the address already names its rows."""
-        return Group() if SELECTION_PARAM in self.request.GET else Group(PRESENT_MEMBERS.conditions)
+    default_question = Group(PRESENT_MEMBERS.conditions)
 
     @property
     def on(self) -> date | None:
@@ -220,13 +215,18 @@ class OrganisationListView(QuestionIndexView):
         allowed = {import_format.name for import_format in get_allowed_formats(self.request.user)}
         return [name for name in IMPORT_LABELS if name in allowed]
 
-    @property
-    def header_buttons(self) -> list[Button]:  # type: ignore[override]
+    def build_add_buttons(self, button_class: type[Button]) -> list[Button]:
+        """Return the buttons that add a record, the most used first."""
         buttons = []
         if self.request.user.has_perm("membership.add_membership"):
-            buttons.append(HeaderButton(AddMemberView.label, url=reverse("membership:add"), icon_name="plus"))
+            buttons.append(button_class(AddMemberView.label, url=reverse("membership:add"), icon_name="plus"))
         if self.add_url:
-            buttons.append(HeaderButton(self.add_item_label, url=self.add_url, icon_name="plus"))
+            buttons.append(button_class(self.add_item_label, url=self.add_url, icon_name="plus", priority=10))
+        return buttons
+
+    @property
+    def header_buttons(self) -> list[Button]:  # type: ignore[override]
+        buttons = self.build_add_buttons(HeaderButton)[:1]
         for name in self.imports[:1]:
             url = reverse("imports:upload", args=[name])
             buttons.append(HeaderButton("Importer", url=url, icon_name="upload"))
@@ -234,10 +234,10 @@ class OrganisationListView(QuestionIndexView):
 
     @property
     def header_more_buttons(self) -> list[Button]:  # type: ignore[override]
-        buttons = [
-            Button(IMPORT_LABELS[name], url=reverse("imports:upload", args=[name]), icon_name="upload")
-            for name in self.imports[1:]
-        ]
+        buttons = self.build_add_buttons(Button)[1:]
+        for name in self.imports[1:]:
+            url = reverse("imports:upload", args=[name])
+            buttons.append(Button(IMPORT_LABELS[name], url=url, icon_name="upload"))
         if self.request.user.has_perm("membership.add_representative"):
             url = reverse("representative:inviter")
             buttons.append(Button("Inviter les représentants", url=url, icon_name="mail"))

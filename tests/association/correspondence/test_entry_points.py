@@ -15,6 +15,7 @@ from cms.mail.models import Message
 from tests import factories
 from tests.association.correspondence.helpers import queue_pending_messages
 from tests.association.governance import factories as governance
+from tests.association.membership.rows import create_membership
 
 pytestmark = pytest.mark.django_db
 ANNE = "anne@chu.invalid"
@@ -56,13 +57,11 @@ def test_only_those_who_may_change_records_write_to_them(
     staff_client, create_staff_user, writer_role, reader_role, lists, details
 ):
     records = create_records()
+    create_membership(organisation=records["organisation"])
     writer = staff_client(writer_role)
     reader = Client()
     reader.force_login(create_staff_user(reader_role))
-    queries = {"organisation": {"question": "[]"}}
-    screens = [
-        (name, reverse(f"{name}:index", query=queries.get(name)), reverse(f"{name}:write")) for name in lists
-    ]
+    screens = [(name, reverse(f"{name}:index"), reverse(f"{name}:write")) for name in lists]
     for name in details:
         args = [records[name].pk]
         page_url = reverse(f"{name}:inspect", args=args)
