@@ -23,7 +23,7 @@ from urllib.parse import urlsplit
 from django.contrib.admin.utils import quote
 from django.db.models import Model, QuerySet
 from django.forms import BoundField
-from django.http import Http404, HttpResponseBase, QueryDict
+from django.http import Http404, HttpRequest, HttpResponseBase, QueryDict
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
@@ -262,23 +262,29 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
             return redirect_to_list(self.request)
         if SELECTION_PARAM in self.request.GET:
             queryset = filter_selected(queryset, self.request.GET)
-        if self.is_too_long_to_export(queryset):
-            return redirect(self.get_long_export_url(spreadsheet_format))
         if SHOWN_PARAM in self.request.GET:
             count_people_in_source(
                 [heading for heading, _ in self.export_columns], self.export_rows(queryset)
             )
         return exports.spreadsheet_response(spreadsheet_format, *self.build_export(queryset))
 
-    def is_too_long_to_export(self, queryset: QuerySet) -> bool:
-        has_long_export = find_list_action(self.viewset.url_namespace, Export.slug) is not None
-        return has_long_export and queryset.count() > MAX_DIRECT_EXPORT_ROWS
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        """Leave a long export to the worker, before Wagtail loads all its rows."""
+        if self.is_export and self.is_too_long_to_export():
+            return redirect(self.get_long_export_url())
+        return super().get(request, *args, **kwargs)
 
-    def get_long_export_url(self, spreadsheet_format: str) -> str:
-        query = self.request.GET.copy()
-        del query["export"]
-        query[f"{INITIAL_PREFIX}format"] = spreadsheet_format
-        query[f"{INITIAL_PREFIX}shown"] = query.get(SHOWN_PARAM, "")
+    def is_too_long_to_export(self) -> bool:
+        if SELECTION_PARAM in self.request.GET or not find_list_action(
+            self.viewset.url_namespace, Export.slug
+        ):
+            return False
+        return self.get_queryset().count() > MAX_DIRECT_EXPORT_ROWS
+
+    def get_long_export_url(self) -> str:
+        query = self.parameters.copy()
+        query[f"{INITIAL_PREFIX}format"] = query.pop("export")[-1]
+        query[f"{INITIAL_PREFIX}shown"] = self.request.GET.get(SHOWN_PARAM, "")
         return reverse(self.viewset.get_url_name(f"{Export.slug}_bulk"), query=query)
 
     def build_export(self, records: Iterable[Model]) -> tuple[str, list[str], Iterator[list]]:
