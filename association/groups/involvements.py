@@ -85,7 +85,6 @@ class GroupRoles(Involvement[GroupRole]):
     code = "group"
     label = "Groupes de travail"
     noun = "un rôle dans un groupe"
-    current_words = "actuellement"
     qualifiers = (
         build_group_qualifier("group"),
         Choices("role", "Rôle", "role", Role.choices, default=sorted(Role.member_roles())),

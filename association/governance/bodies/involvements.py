@@ -47,7 +47,6 @@ class Mandates(Involvement[Mandate]):
     carries_vote = True
     label = "Sièges dans les instances"
     noun = "un siège dans une instance"
-    current_words = "actuellement"
     qualifiers = (
         build_body_qualifier("seat__body", offered=~Q(kind=Body.Kind.ASSEMBLY)),
         TermEndRange("ends", "Fin ou renouvellement du mandat", "day_after_last", permission=VIEW_MANDATES),
