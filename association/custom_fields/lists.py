@@ -2,27 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
-from functools import partial
-
 import django_filters
 from django import forms
-from django.db.models import FloatField, Q, QuerySet, Value
-from django.db.models.functions import Cast, Coalesce
-from django.db.models.lookups import GreaterThanOrEqual, IContains, In, LessThanOrEqual
-from wagtail.admin.widgets import AdminDateInput
+from django.db.models import QuerySet
 
 from association.custom_fields import services
 from association.custom_fields.forms import build_tags_field
 from association.custom_fields.imports import get_heading
-from association.custom_fields.models import MAX_LABEL_LENGTH, TAGS_LABEL, CustomField, CustomFieldSet
-from cms.backoffice.filters import CHECKBOXES, DateFilter
+from association.custom_fields.models import MAX_LABEL_LENGTH, TAGS_LABEL, CustomFieldSet
+from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.transitions import TransitionView
-from cms.imports.columns import CLEAR_FIELD_MARKER
 
 
 class CustomColumnsMixin:
-    """Mixin for a `RecordViewSet`, which adds the custom fields to its export and to « Colonnes »."""
+    """Mixin for a `RecordViewSet`, which adds the custom fields to its export and to « Colonnes »."""
 
     def get_export_columns(self, user):
         columns = super().get_export_columns(user)
@@ -39,60 +32,19 @@ class CustomColumnsMixin:
         ]
 
 
-class CustomFiltersMixin:
-    """Mixin for a filter set, which adds a filter on tags and one or two filters per custom field."""
+class TagFilterMixin:
+    """Mixin for the filter set of a list that takes no question, which adds a filter on tags."""
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        definitions = CustomFieldSet(self.queryset.model)
-        if definitions.tags:
-            self.filters["tags"] = _build_choice_filter(
-                TAGS_LABEL,
-                definitions.tag_choices,
-                lambda keys: Q(custom_values__has_any_keys=keys),
+        if choices := CustomFieldSet(self.queryset.model).tag_choices:
+            self.filters["tags"] = django_filters.MultipleChoiceFilter(
+                label=TAGS_LABEL, choices=choices, widget=CHECKBOXES, method=_filter_by_tags
             )
-        for field in definitions.fields:
-            self.filters.update(_build_filters(field))
 
 
-def _apply_condition(build: Callable, queryset: QuerySet, name: str, value: object) -> QuerySet:
-    return queryset.filter(build(value))
-
-
-def _build_choice_filter(label: str, choices: Iterable, build: Callable) -> django_filters.Filter:
-    return django_filters.MultipleChoiceFilter(
-        label=label, choices=choices, widget=CHECKBOXES, method=partial(_apply_condition, build)
-    )
-
-
-def _build_filters(field: CustomField) -> dict[str, django_filters.Filter]:
-    """Return the filters of one field, by URL parameter. A number or a date has one for each bound."""
-    stored = field.get_expression()
-    if field.kind == CustomField.Kind.TEXT:
-        method = partial(_apply_condition, partial(IContains, stored))
-        return {field.key: django_filters.CharFilter(label=field.label, method=method)}
-    if field.kind == CustomField.Kind.NUMBER:
-        stored = Cast(stored, FloatField())
-        convert = float
-        words = ("minimum", "maximum")
-        build_filter = partial(django_filters.NumberFilter, localize=True)
-    elif field.kind == CustomField.Kind.DATE:
-        convert = str
-        words = ("à partir du", "jusqu’au")
-        build_filter = partial(DateFilter, widget=AdminDateInput)
-    else:
-        choices = [*field.options, (CLEAR_FIELD_MARKER, "Non renseigné")]
-        stored = Coalesce(stored, Value(CLEAR_FIELD_MARKER), output_field=stored.output_field)
-        return {field.key: _build_choice_filter(field.label, choices, partial(In, stored))}
-    return {
-        f"{field.key}_{suffix}": build_filter(
-            label=f"{field.label} ({word})",
-            method=partial(_apply_condition, lambda value, lookup=lookup: lookup(stored, convert(value))),
-        )
-        for suffix, word, lookup in zip(
-            ("min", "max"), words, (GreaterThanOrEqual, LessThanOrEqual), strict=True
-        )
-    }
+def _filter_by_tags(queryset: QuerySet, name: str, keys: list[str]) -> QuerySet:
+    return queryset.filter(custom_values__has_any_keys=keys)
 
 
 class TagsForm(forms.Form):

@@ -16,7 +16,7 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.custom_fields.forms import build_tags_field
-from association.custom_fields.lists import CustomColumnsMixin, CustomFiltersMixin, TagView
+from association.custom_fields.lists import CustomColumnsMixin, TagFilterMixin, TagView
 from association.custom_fields.models import TAGS_LABEL, CustomFieldSet
 from association.custom_fields.rules import YES
 from cms.backoffice.display import AbsoluteDateColumn
@@ -114,7 +114,7 @@ class ContactInspectView(RecordInspectView):
         return [self.build_fields_section("Contact", fields), history]
 
 
-class ContactFilterSet(CustomFiltersMixin, WagtailFilterSet):
+class ContactFilterSet(TagFilterMixin, WagtailFilterSet):
     kind = django_filters.MultipleChoiceFilter(label="Nature", choices=Contact.Kind, widget=CHECKBOXES)
     known = django_filters.ChoiceFilter(
         label="Personne du réseau",

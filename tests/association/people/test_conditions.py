@@ -6,7 +6,13 @@ import pytest
 from django.utils import timezone
 
 from association.involvements.asking import NOW, Period, QuestionError
-from association.organisations.models import Department, Organisation, OrganisationContact, Partnership
+from association.organisations.models import (
+    CancerActivity,
+    Department,
+    Organisation,
+    OrganisationContact,
+    Partnership,
+)
 from association.people.models import Person, PersonEmail
 from association.people.services.public_profiles import set_public_profile
 from association.questions.question import Condition, Group
@@ -41,6 +47,24 @@ def test_declaration_is_valid_until_it_expires_or_is_replaced(user, create_staff
     assert ask(Person, user, ends_soon, on=today() - 3 * DAY) == {expired, renewed}
     with pytest.raises(QuestionError, match="Vos rôles"):
         ask(Person, create_staff_user(Role.NEWSLETTER_MANAGER), is_valid)
+
+
+def test_activity_includes_its_mentions_and_their_practices(user):
+    activities = CancerActivity.objects.in_bulk(field_name="code")
+    for_mention, for_practice = factories.OrganisationFactory.create_batch(2)
+    for_mention.licences.create(activity=activities["ME032"])
+    for_practice.licences.create(activity=activities["PTS03"])
+
+    for code, expected in [
+        ("MO008", {for_mention, for_practice}),
+        ("ME032", {for_mention, for_practice}),
+        ("PTS03", {for_practice}),
+        ("MO010", set()),
+    ]:
+        assert (
+            ask(Organisation, user, Condition("licence", {"activity": [str(activities[code].pk)]}))
+            == expected
+        )
 
 
 def test_only_a_published_profile_counts(user):
