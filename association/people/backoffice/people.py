@@ -183,6 +183,11 @@ class PersonEditView(RecordEditView):
         return saved
 
 
+def format_email_cell(address: str) -> str:
+    """Return the link to an address, which the list may cut to keep its row on the screen."""
+    return format_html('<span class="bo-list-long" title="{}">{}</span>', address, mailto(address))
+
+
 class PersonIndexView(QuestionIndexView):
     def get_base_queryset(self):
         """Leave out the general public, except in a search: they too may ask for their data."""
@@ -217,7 +222,13 @@ class PersonViewSet(CustomColumnsMixin, RevertViewSet):
         Column("professions", label="Profession", accessor=format_professions, classname="bo-wide"),
         Column("main_function", label="Fonction", sort_key="main_function", classname="bo-wide"),
         Column("main_organisation", label="Organisation", sort_key="main_organisation"),
-        FormattedColumn("email", label="Adresse e-mail", accessor="preferred_email", formatter=mailto),
+        FormattedColumn(
+            "email",
+            label="Adresse e-mail",
+            accessor="preferred_email",
+            formatter=format_email_cell,
+            classname="bo-wide",
+        ),
         FormattedColumn("phone", label="Téléphone", formatter=phone_link),
     ]
     export = [
