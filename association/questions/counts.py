@@ -211,7 +211,7 @@ def _count_by_field(view: CountingView, dimension: Any) -> CountTable:
         label = "Autre ou non renseigné" if has_unlisted else "Non renseigné"
         rows.append(Row(label, [breakdown.get_other_figure() for breakdown in known] + unknown))
     total = Row("Total", [breakdown.get_total() for breakdown in known] + unknown)
-    headings = [f"Au {french_date(day)}", "Un an plus tôt"]
+    headings = [f"Au {day:%d/%m/%Y}", "Un an plus tôt"]
     return CountTable(dimension.label, headings, rows, total, _describe_repeats(known) + notes)
 
 
@@ -225,7 +225,7 @@ def _count_by_year(view: CountingView) -> CountTable:
     for years in reversed(range(SHOWN_YEARS)):
         year_end = date(day.year - years, 12, 31)
         last_day = min(year_end, day)
-        label = str(year_end.year) if last_day == year_end else f"{day.year}, au {french_date(day)}"
+        label = str(year_end.year) if last_day == year_end else f"{day.year}, au {french_date(day, 'j F')}"
         question = earlier.limit_to_year(
             earlier.move_back(view.question, view.answerer, years), view.answerer, last_day
         )

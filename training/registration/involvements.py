@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from django.db.models import Case, Exists, F, OuterRef, Prefetch, Q, QuerySet, Subquery, When, Window
 from django.db.models.functions import Coalesce, RowNumber, TruncDate
+from django.db.models.lookups import IsNull
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
@@ -253,7 +254,8 @@ class SessionsAttended(Involvement[AttendanceMark]):
         if not _reads_all_attendance(asking):
             rows = rows.filter(session__course__in=_get_open_courses(asking))
         last_mark = Subquery(marks.order_by("-slot__day").values("slot__day")[:1])
-        attended = rows.filter(is_settled | Q(Exists(marks))).annotate(
+        # With EXISTS, PostgreSQL would first read the marks of every session.
+        attended = rows.filter(is_settled | Q(IsNull(last_mark, False))).annotate(
             attended_on=Coalesce(last_mark, TruncDate("session__ends_at"))
         )
         return [Link(attended, "person" if asking.is_person else "organisation")]

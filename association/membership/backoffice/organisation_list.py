@@ -206,7 +206,7 @@ class OrganisationListView(QuestionIndexView):
                 url = self.get_url(*conditions)
                 parts.append(BarPart(name, str(count), count, url, is_current=self.asks(*conditions)))
         is_relevant = self.asks(*PRESENT_MEMBERS.conditions) or any(part.is_current for part in parts)
-        if not (parts and is_relevant):
+        if self.count_code or not (parts and is_relevant):
             return None
         return SummaryBar(f"{format_count(by_college.total(), 'adhérent')}, par collège", parts)
 
