@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from functools import cached_property
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Count, Q, QuerySet, Window
 from django.urls import reverse
 
 from association.involvements.asking import Asking, QuestionError
@@ -24,6 +25,8 @@ from association.questions.sentences import Clause, build_clause, describe_subje
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.views.listing import RecordIndexView
 from cms.core.dated import today
+
+PAGE_NUMBER_PATTERN = re.compile(r"[1-9][0-9]{0,5}")
 
 
 def build_list_url(list_name: str, *parts: Condition | Group, **parameters: object) -> str:
@@ -99,11 +102,16 @@ class QuestionIndexView(CountingView, InvolvementColumnsView):
         return super().filter_queryset(queryset).filter(self.answer[0])
 
     def paginate_queryset(self, queryset: QuerySet, page_size: int) -> tuple[Any, Any, Any, bool]:
-        """Answer the question once, as keys, rather than once for the count and again for the page."""
-        if self.filter_errors or not self.question.parts:
+        """Answer the question once, for the keys of the page and for their total, rather than twice."""
+        number = self.request.GET.get(self.page_kwarg, "1")
+        if self.filter_errors or not (self.question.parts and PAGE_NUMBER_PATTERN.fullmatch(number)):
             return super().paginate_queryset(queryset, page_size)
-        keys = queryset.values_list("pk", flat=True)
-        len(keys)  # The paginator then counts and slices the rows that are loaded.
-        paginator, page, page_keys, has_other_pages = super().paginate_queryset(keys, page_size)
-        page.object_list = self.all_rows.filter(pk__in=page_keys)
-        return paginator, page, page.object_list, has_other_pages
+        start = (int(number) - 1) * page_size
+        totals_by_key = dict(queryset.values_list("pk", Window(Count("*")))[start : start + page_size])
+        if start and not totals_by_key:
+            return super().paginate_queryset(queryset, page_size)  # It shows the last page.
+        paginator = self.get_paginator(queryset, page_size)
+        paginator.count = max(totals_by_key.values(), default=0)
+        page = paginator.page(number)
+        page.object_list = self.all_rows.filter(pk__in=list(totals_by_key))
+        return paginator, page, page.object_list, page.has_other_pages()

@@ -30,23 +30,21 @@ def add_debtor():
 @pytest.mark.both_databases
 @pytest.mark.parametrize("list_name", QUESTIONS)
 def test_page_reads_each_condition_once_in_a_constant_number_of_queries(admin_user, list_name):
-    def read_last_page():
-        view = open_url(build_list_url(list_name, *QUESTIONS[list_name], p=9), admin_user)
+    def read_page(number):
+        view = open_url(build_list_url(list_name, *QUESTIONS[list_name], p=number), admin_user)
         with CaptureQueriesContext(connection) as queries:
             paginator, _, rows, _ = view.paginate_queryset(view.get_queryset(), 3)
             view.get_table(rows).render_rows()
-        return (
-            [query["sql"] for query in queries],
-            paginator.count,
-            list(rows) == [view.get_queryset().last()],
-        )
+        return [query["sql"] for query in queries], (paginator.count, list(rows))
 
     add_debtor()
-    read_last_page()
-    few, *_ = read_last_page()
+    read_page(1)
+    few, _ = read_page(1)
     for _ in range(3):
         add_debtor()
-    many, count, shows_last_row = read_last_page()
+    many, (count, first_rows) = read_page(1)
+    *expected, last = open_url(build_list_url(list_name), admin_user).get_queryset()
 
-    assert (len(many), count, shows_last_row) == (len(few), 4, True)
+    assert (len(many), count, first_rows) == (len(few), 4, expected)
     assert " ".join(many).count('FROM "registration_registration"') == 1
+    assert read_page(2)[1] == read_page(9)[1] == (4, [last])
