@@ -20,6 +20,7 @@ def register_opt_out_finder(find: OptOutFinder) -> OptOutFinder:
 def get_opted_out(people: Mapping[str, Model | None]) -> set[str]:
     """Return the addresses of {e-mail address: Person} that have opted out or are on the suppression list.
 
-    An address whose person is None is only looked up in that list.
+    An address whose person is None is only looked up in that list. For the contact of an organisation, give
+    the organisation: the opt-outs of the mailbox then apply too.
     """
     return {address for find in _finders for address in find(people)}

@@ -9,9 +9,8 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.generic import TemplateView
 
 from cms.links.views import PersonalLinkMixin
-from newsletter.audiences.models import Suppression
 from newsletter.audiences.rules import mask_email
-from newsletter.audiences.services.suppression_list import suppress
+from newsletter.audiences.services.mailboxes import opt_out_mailbox
 from training.registration.services.inviting import OptOutLink
 
 
@@ -19,7 +18,7 @@ from training.registration.services.inviting import OptOutLink
 class InvitationOptOutView(PersonalLinkMixin, TemplateView):
     """The page that also answers a mail client, which sends no cookie and follows no redirect (RFC 8058).
 
-    It blocks the address, because the contact of an organisation has no record that could hold a choice.
+    The choice is the mailbox's, because the contact of an organisation has no record that could hold it.
     """
 
     template_name = "newsletter/audiences/invitation_opt_out.html"
@@ -36,7 +35,7 @@ class InvitationOptOutView(PersonalLinkMixin, TemplateView):
         return super().get_context_data(**kwargs) | {"masked_email": mask_email(self.address)}
 
     def post(self, request: HttpRequest, token: str) -> HttpResponse:
-        suppress(address=self.address, reason=Suppression.Reason.OBJECTION, evidence="Lien d’une invitation")
+        opt_out_mailbox(address=self.address)
         return self.render_to_response(self.get_context_data(is_done=True))
 
 

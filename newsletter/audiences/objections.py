@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 
+from django.db.models import Model
 from django.db.models.signals import pre_delete, pre_save
 from django.dispatch import receiver
 
@@ -37,17 +38,18 @@ def keep_choices_on_address_removal(instance: PersonEmail, origin: object, **kwa
 
 
 @opt_outs.register_opt_out_finder
-def get_opted_out_addresses(people: Mapping[str, Person | None]) -> set[str]:
+def get_opted_out_addresses(people: Mapping[str, Model | None]) -> set[str]:
     """Return the addresses that are suppressed, or whose person or mailbox has opted out of all newsletters.
 
     While some suppressions cannot be matched because their hashing key is lost, every address is returned.
 
     Args:
         people: The person for each e-mail address, or None to ignore their choices about newsletters.
+            With another record, such as an organisation, the opt-outs of the mailbox alone apply.
     """
     if Suppression.objects.with_obsolete_key().exists():
         return set(people)
-    known = {address: person for address, person in people.items() if person}
+    known = {address: person for address, person in people.items() if isinstance(person, Person)}
     consents = Consent.objects.filter(person__in=known.values(), purpose=ConsentPurpose.NEWSLETTERS)
     opt_outs = SubscriptionPreference.objects.filter(person__in=known.values(), newsletter=None)
     hashes = {address_hash(address): address for address in people}
@@ -67,6 +69,11 @@ def get_opted_out_addresses(people: Mapping[str, Person | None]) -> set[str]:
     suppressed_hashes = Suppression.objects.filter(address_hash__in=hashes).values_list(
         "address_hash", flat=True
     )
-    return {hashes[digest] for digest in suppressed_hashes} | {
+    contact_hashes = [
+        digest for digest, address in hashes.items() if people[address] and address not in known
+    ]
+    of_contacts = SubscriptionPreference.objects.filter(address_hash__in=contact_hashes, newsletter=None)
+    closed_hashes = {*suppressed_hashes, *of_contacts.values_list("address_hash", flat=True)}
+    return {hashes[digest] for digest in closed_hashes} | {
         address for address, person in known.items() if agrees.get(person.pk) is False
     }

@@ -31,7 +31,7 @@ from cms.documents.typesetter import TypesettingLimitError
 
 MAX_ROWS = 5000
 MAX_PAGES = 5000
-#: A page of a letter takes Typst about 11 ms and 1 MB, so a longer mailing is an archive of several files.
+#: A page of a letter takes Typst about 13 ms and 1 MB, so a longer mailing is an archive of several files.
 MAX_PAGES_PER_FILE = 400
 SPLIT_ADVICE = "Imprimez en plusieurs fois, en ajoutant une condition comme le département."
 BUSY_ERROR = "Le serveur est trop occupé pour composer ce PDF. Réessayez dans quelques minutes."

@@ -156,18 +156,22 @@ def find_obstacles(
     return obstacles
 
 
+def _get_record(addressee: Addressee) -> Person | Organisation | None:
+    return addressee.person or addressee.organisation
+
+
 def _find_opted_out(addressees: Sequence[Addressee]) -> set[Addressee]:
     """Return those who refuse mailings. The refusal of one person closes the mailbox that they share."""
     remaining = [addressee for addressee in addressees if addressee.address]
     closed: set[str] = set()
-    # The registry takes one person for each address, so a shared mailbox takes one round for each of them.
+    # The registry takes one record for each address, so a shared mailbox takes one round for each of them.
     while remaining:
-        firsts = {addressee.address: addressee.person for addressee in reversed(remaining)}
+        firsts = {addressee.address: _get_record(addressee) for addressee in reversed(remaining)}
         closed |= opt_outs.get_opted_out(firsts)
         remaining = [
             addressee
             for addressee in remaining
-            if addressee.address not in closed and addressee.person != firsts[addressee.address]
+            if addressee.address not in closed and _get_record(addressee) != firsts[addressee.address]
         ]
     return {addressee for addressee in addressees if addressee.address in closed}
 
@@ -251,7 +255,7 @@ def _queue(session: CourseSession, addressee: Addressee, *, context: dict, **opt
     return queue_email(
         to=address,
         context=context | {"name": addressee.name, "opt_out_url": url},
-        recipient=addressee.person or addressee.organisation,
+        recipient=_get_record(addressee),
         related_record=session,
         headers={"List-Unsubscribe": f"<{url}>", "List-Unsubscribe-Post": "List-Unsubscribe=One-Click"},
         **options,

@@ -10,6 +10,8 @@ from association.people.models import Person
 from cms.core.dated import today
 from cms.core.french import french_date
 from cms.mail.models import Message
+from newsletter.audiences.models import SubscriptionPreference
+from newsletter.audiences.services.mailboxes import opt_out_mailbox
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.suppression_list import suppress
 from tests.clock import advance_clock
@@ -165,3 +167,12 @@ def test_link_of_an_invitation_stops_the_next_ones_by_post_only(
     disable_modules("newsletters")
     assert client.post(url, {"List-Unsubscribe": "One-Click"}).status_code == 200
     assert find_obstacles(lesson, person) == [inviting.OPTED_OUT]
+
+
+def test_contact_without_a_record_can_opt_out_too(event):
+    contacts = [Addressee(f"{name}@chu.invalid", organisation=OrganisationFactory()) for name in "ab"]
+    with record_effects() as effects:
+        for _ in range(2):
+            opt_out_mailbox(address="a@chu.invalid")
+    assert (effects.actions, effects.emails, SubscriptionPreference.objects.count()) == ([], [], 1)
+    assert inviting.find_obstacles(event, contacts) == [inviting.OPTED_OUT, ""]
