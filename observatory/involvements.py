@@ -8,7 +8,7 @@ from django.utils.html import format_html
 
 from association.involvements.asking import Asking
 from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
-from association.involvements.qualifiers import Choices, DateRange, NumberRange, Records
+from association.involvements.qualifiers import Choices, DateRange, Records, YearRange
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from association.involvements.year import Year, YearFacts
@@ -43,6 +43,7 @@ class ActivityAlerts(Involvement[Alert]):
     code = "activity_alert"
     label = "Alertes à expliquer"
     noun = "une alerte sur l’activité de ses RCP"
+    current_words = "à expliquer"
     model = Alert
     permissions = ("observatory.view_alert", "observatory.change_alert")
     topic = Topic.ALERTS
@@ -116,6 +117,8 @@ class Submissions(Involvement[Submission]):
     code = "submission"
     label = "Données à transmettre ou à valider"
     noun = "des données demandées par l’observatoire"
+    current_words = "à remplir ou à valider"
+    past_values = {"state": [Submission.State.VALIDATED]}
     model = Submission
     permissions = ("observatory.change_collection",)
     topic = Topic.CARE
@@ -166,6 +169,7 @@ class IndicatorValues(Involvement[IndicatorValue]):
     code = "indicator_value"
     label = "Derniers indicateurs"
     noun = "une valeur d’indicateur"
+    current_words = "pour sa dernière année connue"
     model = IndicatorValue
     permissions = ("observatory.view_indicator",)
     topic = Topic.CARE
@@ -175,7 +179,7 @@ class IndicatorValues(Involvement[IndicatorValue]):
     unaffected_by = ALL_EVENTS
     qualifiers = (
         Records("indicator", "Indicateur", "indicator", lambda _: Indicator.objects.all()),
-        NumberRange("year", "Année", "year"),
+        YearRange("year", "Année", "year"),
     )
 
     def get_rows(self) -> QuerySet[IndicatorValue]:

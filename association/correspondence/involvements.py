@@ -106,6 +106,7 @@ class Messages(CorrespondenceInvolvement):
             "Sens",
             {
                 "sent": Case("Envoyé", Q(kind=Correspondence.Kind.SENT)),
+                "printed": Case("Imprimé", Q(kind=Correspondence.Kind.PRINTED)),
                 "received": Case("Reçu", Q(kind=Correspondence.Kind.RECEIVED)),
             },
         ),

@@ -254,7 +254,7 @@ class Payments(LedgerInvolvement[Payment]):
     noun = "un paiement"
     can_be_current = False  # The state « Trop-perçu » says it better.
     qualifiers = (
-        Cases("state", "Statut", PAYMENT_STATES, default=("received",)),
+        Cases("state", "Statut", PAYMENT_STATES, default=("received",), default_words="encaissé"),
         Choices("means", "Moyen de paiement", "means", Payment.Means.choices),
         NumberRange("amount", "Montant, en euros", "amount"),
     )

@@ -87,7 +87,14 @@ class GroupRoles(Involvement[GroupRole]):
     noun = "un rôle dans un groupe"
     qualifiers = (
         build_group_qualifier("group"),
-        Choices("role", "Rôle", "role", Role.choices, default=sorted(Role.member_roles())),
+        Choices(
+            "role",
+            "Rôle",
+            "role",
+            Role.choices,
+            default=sorted(Role.member_roles()),
+            default_words="hors invités",
+        ),
     )
     model = GroupRole
     permissions = ("groups.view_grouprole",)

@@ -8,13 +8,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass
 from datetime import date, timedelta
-from decimal import Decimal
 from typing import Any
 
 from dateutil.relativedelta import relativedelta
 from django import forms
 from django.core.exceptions import ValidationError
-from django.db.models import Q, QuerySet
+from django.db.models import Q, QuerySet, Value
 
 from association.involvements.asking import Asking, QuestionError, build_days_filter
 from cms.backoffice.fields import DateField
@@ -34,6 +33,7 @@ class Qualifier:
         code: Its name in addresses and saved lists, which never changes.
         permission: What a user needs in order to ask it, besides the right to ask its condition.
         default: The values that apply while a condition gives none, such as every status but « annulée ».
+        default_words: What the sentence then says, unless the noun of the condition already does.
     """
 
     code: str
@@ -41,6 +41,7 @@ class Qualifier:
     _: KW_ONLY
     permission: str = ""
     default: Sequence[str] = ()
+    default_words: str = ""
 
     def is_askable(self, asking: Asking) -> bool:
         return not self.permission or asking.user.has_perm(self.permission)
@@ -145,7 +146,8 @@ class Cases(Selection):
         return [(code, case.label) for code, case in self.cases.items()]
 
     def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
-        return rows.filter(Q(*(self.cases[value].build_filter(asking) for value in values), _connector=Q.OR))
+        chosen = [case.build_filter(asking) for code, case in self.cases.items() if code in values]
+        return rows.filter(Q(*chosen, _connector=Q.OR))
 
 
 def build_yes_no(code: str, label: str, condition: Q, yes: str, no: str) -> Cases:
@@ -219,15 +221,17 @@ class NumberRange(Range):
 
     def describe(self, values: Sequence[str], asking: Asking) -> list[str]:
         lowest, highest = ("" if bound is None else format_cell(bound) for bound in self.parse(values))
+        if lowest == highest:
+            return [lowest]
         if lowest and highest:
             return [f"entre {lowest} et {highest}"]
         return [f"au moins {lowest}" if lowest else f"au plus {highest}"]
 
     def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
-        bounds: dict[str, Decimal | None] = dict(zip(("gte", "lte"), self.parse(values), strict=True))
-        return rows.filter(
-            Q(*((f"{self.path}__{lookup}", bound) for lookup, bound in bounds.items() if bound is not None))
-        )
+        """Pass the bounds as expressions: an integer field would cut 3.5 down to 3."""
+        bounds = zip(("gte", "lte"), self.parse(values), strict=True)
+        lookups = {f"{self.path}__{lookup}": Value(bound) for lookup, bound in bounds if bound is not None}
+        return rows.filter(**lookups)
 
 
 @dataclass(frozen=True)

@@ -27,9 +27,9 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db.models import Model, Q, QuerySet, TextChoices
 from django.utils.html import format_html
 
+from association.involvements.asking import EVER, Asking, Link, Period, QuestionError, build_days_filter
 from association.involvements.asking import ORGANISATION as ORGANISATION
 from association.involvements.asking import PERSON as PERSON
-from association.involvements.asking import Asking, Link, Period, QuestionError, build_days_filter
 from association.involvements.columns import Summary
 from association.involvements.criterion import Criterion
 from association.involvements.events import Change, EventKind, Outcome
@@ -260,6 +260,8 @@ class Involvement[Row: Model](Criterion):
             return self.filter_current(rows, asking)
         if not self.start:
             return rows
+        if period == EVER and asking.is_today and self.can_be_current and not self.end:
+            return rows  # A current row may be dated ahead, as a candidacy is by its election.
         first_day, last_day = period.get_bounds(asking.day)
         if first_day and not self.end:
             return rows.filter(build_days_filter(rows, self.start, first_day, last_day))

@@ -45,6 +45,8 @@ class LifeEvents(Involvement[LifeEvent]):
     code = "life_event"
     label = "Changements de situation"
     noun = "un changement de situation"
+    current_words = "prévu ou à terminer"
+    past_values = {"state": [LifeEvent.State.DONE, LifeEvent.State.CANCELLED]}
     model = LifeEvent
     permissions = ("people.view_person", "organisations.view_organisation")
     topic = Topic.CHANGES

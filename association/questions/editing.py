@@ -95,6 +95,8 @@ def merge_values(previous: Part, condition: Condition) -> Condition | None:
         return None
     if (previous.code, previous.is_negated, previous.linked) != (condition.code, condition.is_negated, None):
         return None
+    if condition.is_negated and previous.values.keys() != condition.values.keys():
+        return None  # To lack a row that has both values is not to lack each of them.
     values = dict(previous.values)
     for code, added in condition.values.items():
         values[code] = list(dict.fromkeys([*values.get(code, ()), *added]))

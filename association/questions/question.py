@@ -117,7 +117,7 @@ def parse_question(text: str) -> Group:
 
 def check_size(question: Group) -> None:
     """Raise QuestionError past MAX_CONDITIONS, where a link counts as its parts, or past MAX_NESTED_LINKS."""
-    count = len([part for part in question.iter_conditions() if not (part.linked and part.linked.parts)])
+    count = sum(map(_count_conditions, question.parts))
     if count > MAX_CONDITIONS:
         raise QuestionError(
             f"Une question a {MAX_CONDITIONS} conditions au plus, et celle-ci en a {count}. "
@@ -127,6 +127,12 @@ def check_size(question: Group) -> None:
         raise QuestionError(
             f"Une question passe au plus {MAX_NESTED_LINKS} fois de suite entre personnes et organisations."
         )
+
+
+def _count_conditions(part: Condition | Group) -> int:
+    """Return the number of conditions in a part. An empty group or link is one."""
+    group = part if isinstance(part, Group) else part.linked
+    return sum(map(_count_conditions, group.parts)) if group and group.parts else 1
 
 
 def _count_nested_links(question: Group) -> int:
@@ -149,7 +155,7 @@ def _load_part(data: Any, depth: int) -> Condition | Group:
     if not (data.keys() <= CONDITION_KEYS and _is_text(data["is"])):
         raise QuestionError(UNREADABLE)
     values = data.get("where", {})
-    if not isinstance(values, dict):
+    if not (isinstance(values, dict) and all(map(_is_text, values))):
         raise QuestionError(UNREADABLE)
     if not all(isinstance(texts, list) and texts and all(map(_is_text, texts)) for texts in values.values()):
         raise QuestionError(UNREADABLE)

@@ -125,9 +125,9 @@ def _describe_rows(condition: Condition, answerer: Answerer) -> str:
         else:
             head = f"dont on {'ne connaît pas' if condition.is_negated else 'connaît'} {criterion.noun}"
         return _join(head, describe_period(condition, answerer))
-    details = " ; ".join(
-        _describe_detail(criterion, qualifier, words[qualifier.code]) for qualifier in qualifiers
-    )
+    given = [_describe_detail(criterion, qualifier, words[qualifier.code]) for qualifier in qualifiers]
+    implied = [qualifier.default_words for qualifier in criterion.qualifiers if qualifier not in qualifiers]
+    details = " ; ".join(filter(None, given + implied))
     noun = criterion.noun or f"« {criterion.label} »"
     head = f"sans {INDEFINITE_ARTICLE_PATTERN.sub('', noun)}" if condition.is_negated else f"avec {noun}"
     if condition.period.is_now and " dans " in head:

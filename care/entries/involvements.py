@@ -268,6 +268,7 @@ class ErrorReports(Involvement[ErrorReport]):
     code = "error_report"
     label = "Erreurs signalées dans les annuaires"
     noun = "une erreur signalée dans un annuaire"
+    current_words = "à traiter"
     model = ErrorReport
     permissions = ("care.view_errorreport",)
     topic = Topic.CARE

@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, EventKind
-from association.involvements.qualifiers import Choices, NumberRange, Records
+from association.involvements.qualifiers import Choices, NumberRange, Records, YearRange
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties, describe_period
 from association.organisations.models import CancerActivity, Organisation
@@ -57,6 +57,7 @@ class DeclaredActivities(Involvement[DeclaredActivity]):
     code = "declared_activity"
     label = "Activité déclarée"
     noun = "une activité déclarée"
+    current_words = "pour sa dernière année connue"
     model = DeclaredActivity
     permissions = ("care.view_declaredactivity",)
     topic = Topic.CARE
@@ -65,7 +66,7 @@ class DeclaredActivities(Involvement[DeclaredActivity]):
     unaffected_by = ALL_EVENTS
     qualifiers = (
         Records("activity", "Activité", "activity", lambda _: CancerActivity.objects.all()),
-        NumberRange("year", "Année", "year"),
+        YearRange("year", "Année", "year"),
         NumberRange("count", "Volume", "count"),
     )
     applies_to_sites = False
@@ -96,6 +97,7 @@ class DccDeployments(Involvement[DccDeployment]):
     code = "dcc_deployment"
     label = "Déploiement du DCC"
     noun = "un déploiement du DCC"
+    can_be_current = False
     model = DccDeployment
     permissions = ("care.view_dccdeployment",)
     topic = Topic.CARE

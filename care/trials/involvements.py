@@ -19,6 +19,7 @@ class Trials(Involvement[TrialSite]):
     code = "trial"
     label = "Essais cliniques"
     noun = "un essai clinique"
+    past_values = {"status": [Recruitment.CLOSED]}
     model = TrialSite
     permissions = ("care.view_trial",)
     topic = Topic.CARE

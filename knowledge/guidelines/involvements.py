@@ -42,6 +42,7 @@ class GuidelinesWritten(Involvement[GuidelineAuthor]):
     code = "guideline_author"
     label = "Référentiels rédigés"
     noun = "un référentiel rédigé"
+    current_words = "non retiré"
     model = GuidelineAuthor
     permissions = VIEW_PERMISSIONS
     person = ("person",)
@@ -79,6 +80,8 @@ class GuidelinesReviewed(Involvement[GuidelineReview]):
     code = "guideline_review"
     label = "Relectures de référentiels"
     noun = "une relecture de référentiel"
+    current_words = "en attente"
+    past_values = {"answer": GuidelineReview.Answer.values}
     model = GuidelineReview
     permissions = VIEW_PERMISSIONS
     person = ("person",)

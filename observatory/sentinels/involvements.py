@@ -96,6 +96,8 @@ class Difficulties(Involvement[Difficulty]):
     code = "difficulty"
     label = "Difficultés graves"
     noun = "une difficulté signalée"
+    current_words = "grave et à transmettre"
+    past_values = {"severity": sorted(set(Difficulty.Severity) - {Difficulty.Severity.SEVERE})}
     model = Difficulty
     permissions = ("observatory.view_difficulty", "observatory.change_difficulty")
     topic = Topic.ALERTS

@@ -22,6 +22,8 @@ class Acknowledgements(Involvement[Acknowledgement]):
     code = "acknowledgement"
     label = "Prises de connaissance"
     noun = "une demande de prise de connaissance"
+    current_words = "en attente"
+    past_values = {"answer": ["read"]}
     model = Acknowledgement
     permissions = ("steering.view_acknowledgementround",)
     person = ("person", "account__person")

@@ -25,6 +25,7 @@ class QuotesAndAgreements(Involvement[BillingDocument]):
     label = "Devis et conventions de formation"
     noun = "un devis ou une convention de formation"
     current_words = "en attente d’accord"
+    past_values = {"agreed": ["yes"]}
     qualifiers = (
         Choices("kind", "Nature", "kind", BillingDocumentKind.choices[:2]),
         build_course_qualifier("session__course"),

@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.text import capfirst
 
-from association.involvements.asking import EVER, Asking, Link, Period
+from association.involvements.asking import Asking, Link, Period
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind
 from association.involvements.outcomes import TransferField
 from association.involvements.qualifiers import Choices, DateRange, Records, Text
@@ -92,9 +92,7 @@ class Talks(Involvement[CourseSession]):
         return self.get_current_filter() & Q(ends_at__date__gte=change.on)
 
     def get_links(self, asking: Asking, period: Period) -> list[Link]:
-        rows = self.filter_readable(self.get_rows(), asking.user)
-        if period != EVER or not asking.is_today:
-            rows = self.filter_by_period(rows, period, asking)
+        rows = self.filter_by_period(self.filter_readable(self.get_rows(), asking.user), period, asking)
         has_open_slot = Exists(SessionSlot.objects.filter(session=OuterRef("pk"), trainers=None))
         by_team = rows.filter(has_open_slot).annotate(speaker_id=F("course__team__trainer__person"))
         by_team = by_team.alias(member_id=F("course__team__pk"))
@@ -174,6 +172,7 @@ class Needs(Involvement[TrainingNeed]):
     label = "Besoins de formation"
     noun = "un besoin de formation"
     current_words = "à traiter"
+    past_values = {"state": [TrainingNeed.State.MET, TrainingNeed.State.DECLINED]}
     qualifiers = (
         Choices("state", "Statut", "state", TrainingNeed.State.choices),
         Records("theme", "Thème", "theme", lambda asking: Theme.objects.all()),

@@ -108,7 +108,14 @@ class Registrations(BaseRegistrations):
         build_course_qualifier("session__course"),
         build_session_qualifier("session"),
         build_kind_qualifier("session__course__kind"),
-        Choices("state", "Statut", "state", State.choices, default=sorted(set(State) - State.withdrawn())),
+        Choices(
+            "state",
+            "Statut",
+            "state",
+            State.choices,
+            default=sorted(set(State) - State.withdrawn()),
+            default_words="ni annulée ni refusée",
+        ),
         DateRange("starts", "Début de la session", "session__starts_at"),
     )
     is_link = True

@@ -46,6 +46,7 @@ class Candidacies(Involvement[Candidate]):
     label = "Candidatures à une élection"
     noun = "une candidature à une élection"
     current_words = "à venir"
+    past_values = {"result": ["elected", "not_elected", "withdrawn"]}
     qualifiers = (
         build_body_qualifier("resolution__item__meeting__body", label="Instance qui élit"),
         Cases(

@@ -42,6 +42,7 @@ class ChangeProposals(MembershipInvolvement[ChangeProposal]):
     label = "Propositions de modification"
     noun = "une proposition de modification"
     current_words = "à examiner"
+    past_values = {"state": sorted(set(ChangeProposal.State) - {ChangeProposal.State.WAITING})}
     qualifiers = (Choices("state", "Statut", "state", ChangeProposal.State.choices),)
     model = ChangeProposal
     permissions = ("membership.view_changeproposal",)

@@ -27,6 +27,7 @@ from cms.core.dated import ends_after_q, today
 from cms.core.french import french_date
 
 SIGN_PERMISSION = "membership.sign_membership"
+OPEN_STATES = (Application.State.RECEIVED, Application.State.CORRECTION)
 CONFIRMED_STATES = [
     choice for choice in Application.State.choices if choice[0] != Application.State.UNCONFIRMED
 ]
@@ -37,6 +38,7 @@ class Applications(MembershipInvolvement[Application]):
     code = "application"
     label = "Candidatures en ligne"
     noun = "une candidature en ligne"
+    past_values = {"state": sorted(set(Application.State) - set(OPEN_STATES))}
     qualifiers = (Choices("state", "Statut", "state", CONFIRMED_STATES),)
     model = Application
     permissions = ("membership.view_application",)
@@ -52,7 +54,7 @@ class Applications(MembershipInvolvement[Application]):
         return Application.objects.exclude(state=Application.State.UNCONFIRMED)
 
     def get_current_filter(self) -> Q:
-        return Q(state__in=[Application.State.RECEIVED, Application.State.CORRECTION])
+        return Q(state__in=OPEN_STATES)
 
     def describe(self, row: Application, reading: Reading) -> Sentence:
         from association.membership.joining.backoffice.applications import get_application_tone

@@ -135,3 +135,11 @@ def test_coming_meeting_tells_who_has_answered_and_who_holds_a_proxy(board, secr
         ("proxy", {"side": ["holder"]}, {silent.person}),
     ):
         assert ask(Person, secretary, Condition(code, values)) == people
+
+
+def test_candidacy_at_any_date_may_be_for_a_coming_election(board, secretary):
+    meeting = scenes.create_meeting(board, in_days=10)
+    election = scenes.add_text(scenes.add_item(meeting), "Un siège", kind="election")
+    person = election.candidates.create(person=scenes.create_person("Petit")).person
+
+    assert ask(Person, secretary, Condition("candidacy")) == {person}

@@ -1,6 +1,7 @@
 import pytest
 
-from association.involvements.asking import NOW
+from association.involvements.asking import NOW, Asking
+from association.involvements.qualifiers import NumberRange
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person, Profession
 from association.questions.question import Condition, Group
@@ -31,3 +32,12 @@ def test_question_crosses_the_link_both_ways(create_staff_user):
     assert ask(Person, user, Condition("post", {"function": ["SANTE"]})) == {worker}
     assert ask(Organisation, user, Condition("post", period=NOW, linked=has_profession)) == {entity, site}
     assert ask(Organisation, user, Condition("post", is_negated=True, linked=has_profession)) == {empty}
+
+
+def test_decimal_bound_of_a_whole_number_is_not_rounded():
+    first, second = PersonFactory.create_batch(2)
+    bounds = [f"{first.pk}.5", ""]
+
+    rows = NumberRange("key", "Clé", "pk").filter(Person.objects.all(), bounds, Asking(Person, None))
+
+    assert set(rows) == {second}

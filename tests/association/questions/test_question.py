@@ -42,6 +42,7 @@ def test_question_comes_back_whole_from_its_address():
         '[{"is":1}]',
         '[{"is":"\\u0000"}]',
         '[{"is":"\\ud800"}]',
+        '[{"is":"a","where":{"\\ud800":["x"]}}]',
         '[{"is":"a","other":1}]',
         '[{"is":"a","not":"yes"}]',
         '[{"is":"a","where":"x"}]',
@@ -71,6 +72,8 @@ def test_question_has_at_most_twenty_conditions():
 
     with pytest.raises(QuestionError, match="en a 21"):
         load_question(dump_question(Group([link(A, B), *[C] * 19])))
+    with pytest.raises(QuestionError, match="en a 21"):
+        load_question(dump_question(Group([link(Group())] * 21)))
 
 
 def test_editor_refuses_a_question_that_no_address_holds():
@@ -111,4 +114,6 @@ def test_values_picked_in_a_row_make_one_condition_of_the_same_sense():
 
     assert editing.merge_values(first, Condition("a", {"x": ["2"]})) == Condition("a", {"x": ["1", "2"]})
     assert editing.merge_values(first, Condition("a", {"x": ["2"]}, is_negated=True)) is None
+    lacks = [Condition("a", {code: ["1"]}, is_negated=True) for code in "xy"]
+    assert editing.merge_values(*lacks) is None
     assert editing.merge_values(first, Condition("b", {"x": ["2"]})) is None

@@ -54,6 +54,13 @@ def test_period_is_told(answerer, period, is_negated, words):
     assert text.replace("\xa0", " ") == words
 
 
+def test_default_of_a_qualifier_is_told(create_staff_user):
+    answerer = Answerer(Asking(Person, create_staff_user(Role.NETWORK_ADMINISTRATOR)))
+
+    assert describe_condition(Condition("group", period=NOW), answerer).endswith("groupe (hors invités)")
+    assert "hors" not in describe_condition(Condition("group", {"role": ["guest"]}), answerer)
+
+
 def test_parentheses_hold_inner_groups_and_links(answerer):
     known, unknown = "dont on connaît la profession", "dont on ne connaît pas la profession"
     either = Group([Group([KNOWN, UNKNOWN]), Group([KNOWN])], is_any=True)
