@@ -82,5 +82,7 @@ def find_custom_criteria(model: type[Model]) -> Iterator[Field]:
     if definitions.tags:
         cases = {tag.key: Case(tag.label, Q(custom_values__has_key=tag.key)) for tag in definitions.tags}
         get_links = link_records(Q(custom_values__has_any_keys=list(cases)))
-        yield Field("l’étiquette", Cases(TAG_CODE, "Étiquette", cases), get_links, applies_to_sites=True)
+        tags = Field("l’étiquette", Cases(TAG_CODE, "Étiquette", cases), get_links, applies_to_sites=True)
+        tags.is_staff_controlled = True
+        yield tags
     yield from map(CustomCriterion, definitions.fields)

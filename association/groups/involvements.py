@@ -96,6 +96,7 @@ class GroupRoles(Involvement[GroupRole]):
             default_words="hors invités",
         ),
     )
+    is_staff_controlled = True
     model = GroupRole
     permissions = ("groups.view_grouprole",)
     topic = Topic.ROLES

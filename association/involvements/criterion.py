@@ -26,6 +26,8 @@ class Criterion:
         link_words: What then follows the noun, by the model of the list.
         link_labels: How the picker offers that link, by the model of the list, if it is a usual one.
         past_values: The values, by qualifier, that are about ended rows. The editor asks them at any date.
+        is_staff_controlled: Whether only the network writes the rows. A closed newsletter goes to somebody
+            whose identity is unconfirmed only through such criteria, which they cannot give themselves.
     """
 
     code: str
@@ -39,6 +41,7 @@ class Criterion:
     link_words: Mapping[str, str] = {PERSON: "pour une organisation", ORGANISATION: "pour une personne"}
     link_labels: Mapping[str, str] = {}
     past_values: Mapping[str, Sequence[str]] = {}
+    is_staff_controlled = False
 
     @property
     def can_be_current(self) -> bool:

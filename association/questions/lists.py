@@ -12,6 +12,7 @@ from django.urls import reverse
 from association.involvements.asking import Asking, QuestionError
 from association.questions.answers import NOBODY, Answerer
 from association.questions.columns import InvolvementColumnsView
+from association.questions.companions import get_kinds
 from association.questions.count_views import COUNT_PARAM, CountingView
 from association.questions.question import (
     QUESTION_PARAM,
@@ -42,6 +43,11 @@ class QuestionIndexView(CountingView, InvolvementColumnsView):
     own_params = (*RecordIndexView.own_params, COUNT_PARAM, QUESTION_PARAM)
     #: What the list opens on, unless its address has a question or a search.
     default_question = Group()
+
+    def setup(self, *args: Any, **kwargs: Any) -> None:
+        super().setup(*args, **kwargs)
+        self.companions = [kind(self) for kind in get_kinds(self.model)]
+        self.own_params = (*self.own_params, *(companions.param for companions in self.companions))
 
     @cached_property
     def answerer(self) -> Answerer:
@@ -88,7 +94,8 @@ class QuestionIndexView(CountingView, InvolvementColumnsView):
 
     @cached_property
     def filter_errors(self) -> list[str]:
-        return [*self.answer[1], *super().filter_errors]
+        errors = [error for companions in self.companions for error in companions.get_errors()]
+        return [*self.answer[1], *errors, *super().filter_errors]
 
     @cached_property
     def all_rows(self) -> QuerySet:

@@ -2,7 +2,9 @@
 
 from wagtail.models import Page
 
-from newsletter.audiences.models import Contact, Segment
+from association.people.models import User
+from cms.backoffice.models import SavedList
+from newsletter.audiences.models import Contact
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.sending.models import Campaign
 from newsletter.sending.rules import CampaignAction
@@ -45,10 +47,10 @@ def start_drill_campaign(number: int, *, paragraphs: int = 1) -> Campaign:
         )
     ]
     index.add_child(instance=issue)
-    campaign = prepare_campaign(
-        issue=issue, segments=[Segment.objects.create(name="Exercice", contacts=["press"])]
-    )
-    apply_campaign_action(campaign=campaign, action=CampaignAction.APPROVE)
+    sender = User.objects.create(email="envoi@exercice.invalid", is_superuser=True)
+    everybody = SavedList.objects.create(name="Exercice", list_name="contact", parameters={})
+    campaign = prepare_campaign(issue=issue, saved_lists=[everybody], user=sender)
+    apply_campaign_action(campaign=campaign, action=CampaignAction.APPROVE, user=sender)
     campaign.refresh_from_db()
     return send_to_all_now(campaign=campaign) if campaign.is_in_first_batch else campaign
 

@@ -108,7 +108,6 @@ NEWSLETTERS = Section(
         Screen("Adresses bloquées", "suppression:index", "audiences.view_suppression", "désinscrits rebonds"),
         make_import_screen("contacts"),
     ),
-    Screen("Segments", "segment:index", "audiences.view_segment", "destinataires liste de diffusion"),
     Subject(
         Screen("Vitesse d’envoi", "ratelimit:index", "sending.view_ratelimit"),
         Screen("Domaine d’envoi", "newsletter_domain", "sending.view_ratelimit", "SPF DKIM DMARC spam"),

@@ -7,8 +7,10 @@ from django.utils.text import slugify
 from wagtail.images import get_image_model
 
 from association.custom_fields.rules import YES
-from association.organisations.models import Department
+from association.involvements.asking import NOW, Period
 from association.people.models import Person, Specialty
+from association.questions.question import Condition, Group, dump_question
+from cms.backoffice.models import SavedList
 from cms.site.pages.models import EventIndexPage, HomePage, NewsPage
 from cms.site.traffic.downloads import LINK_KIND_CODE
 from cms.site.traffic.models import Downloads
@@ -18,8 +20,9 @@ from demo.size import by_size
 from demo.utils.dates import local_datetime, without_auto_now_add
 from demo.utils.randomness import seeded_random
 from knowledge.models import GuidelinePage
-from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
+from newsletter.audiences.models import Contact, SubscriptionPreference
 from newsletter.audiences.services.recipients import get_mailing_lists, get_recipients
+from newsletter.audiences.services.saved_lists import select_lists
 from newsletter.audiences.tags import get_or_create_tag_keys
 from newsletter.issues.email import render_issue_email
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
@@ -38,9 +41,9 @@ def create_newsletters(author):
     page = NewsletterIndexPage(title="Newsletters", slug="lettres", show_in_menus=False, owner=author)
     home.add_child(instance=page)
     network, trainings = _create_newsletter_records()
-    segments = _create_segments()
+    professionals = _create_team_lists(author)
     _create_contacts()
-    for newsletter, issues, aimed_at in ((network, NETWORK, [segments[1]]), (trainings, TRAININGS, [])):
+    for newsletter, issues, aimed_at in ((network, NETWORK, [professionals]), (trainings, TRAININGS, [])):
         if not aimed_at:
             _subscribe(newsletter)
         numbered = list(enumerate(issues, start=1))
@@ -67,20 +70,38 @@ def _create_newsletter_records():
     return network, trainings
 
 
-def _create_segments():
+def _create_team_lists(author):
+    """Create the lists of the team, and return the one to which the network's newsletter goes."""
+
+    def create(name, list_name, *parts, **parameters):
+        if parts:
+            parameters["question"] = [dump_question(Group(parts))]
+        return SavedList.objects.create(
+            name=name, list_name=list_name, parameters=parameters, changed_by=author
+        )
+
     oncology = [str(key) for key in Specialty.objects.filter(code__in=ONCOLOGY).values_list("pk", flat=True)]
-    gard = str(Department.objects.get(code="30").pk)
-    every = [str(key) for key in Department.objects.values_list("pk", flat=True)]
-    return Segment.objects.bulk_create([
-        Segment(name="Oncologues et radiothérapeutes du Gard", lines=[
-            {"join": "and", "is": "specialty", "of": oncology},
-            {"join": "and", "is": "department", "of": [gard]},
-        ]),
-        Segment(name="Tous les professionnels du réseau", lines=[
-            {"join": "and", "is": "department", "of": every},
-        ]),
-        Segment(name="Presse et partenaires", contacts=["press", "partner"]),
-    ])  # fmt: skip
+    create(
+        "Oncologues et radiothérapeutes du Gard",
+        "person",
+        Condition("specialty", {"specialty": oncology}),
+        Condition("department", {"department": ["30"]}),
+    )
+    create(
+        "Animateurs des groupes et partenaires",
+        "person",
+        Condition("group", {"role": ["lead"]}, NOW),
+        contacts=["partner"],
+    )
+    create("Personnes formées depuis un an", "person", Condition("training", period=Period(months=12)))
+    create("Presse et partenaires", "contact", kind=["press", "partner"])
+    create(
+        "Adhérents absents de tous les groupes",
+        "organisation",
+        Condition("membership", {"status": ["active"]}, NOW),
+        Condition("group", period=NOW, is_negated=True),
+    )
+    return create("Tous les professionnels du réseau", "person", Condition("department"))
 
 
 def _create_contacts():
@@ -143,13 +164,13 @@ def _build_body(issue, pages):
     ]
 
 
-def _create_sent_campaign(issue, segments, author):
+def _create_sent_campaign(issue, saved_lists, author):
     """Create the campaign of a past issue, with its deliveries, bounces and unsubscriptions."""
     moment = issue.first_published_at
     rng = seeded_random(f"lettre {issue.slug}")
     content = render_issue_email(issue)
     lists = get_mailing_lists(issue.newsletter)
-    everybody = get_recipients(issue.newsletter, *segments, lists=lists)
+    everybody = get_recipients(issue.newsletter, select_lists(saved_lists, user=author), lists=lists)
     campaign = Campaign(
         issue=issue, lists=lists, is_public=True, state=Campaign.State.SENT, subject=content.subject,
         preheader=content.preheader, html=content.html, text=content.text, candidate_count=len(everybody),
@@ -159,7 +180,8 @@ def _create_sent_campaign(issue, segments, author):
     )  # fmt: skip
     with without_auto_now_add(Campaign):
         campaign.save()
-    campaign.segments.set(segments)
+    for saved_list in saved_lists:
+        campaign.saved_lists.create(saved_list=saved_list, name=saved_list.name)
     rows = [build_delivery(campaign, recipient) for recipient in everybody]
     for rank, row in enumerate(row for row in rows if row.state == Delivery.State.QUEUED):
         refused = rng.random() < 0.004

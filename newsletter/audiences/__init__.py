@@ -1,8 +1,8 @@
-"""The recipients of newsletters: segments, contacts, subscription preferences and the suppression list.
+"""The recipients of newsletters: saved lists, contacts, subscription preferences and the suppression list.
 
-The models are Segment, Contact, SubscriptionPreference (a subscription or an opt-out) and Suppression. Only
-services/recipients.py decides who receives a newsletter and why. The editor's recipient count, the mailing
-and the « Pourquoi cette personne ? » page all use it.
+The models are Contact, SubscriptionPreference (a subscription or an opt-out) and Suppression. Only
+services/recipients.py decides who receives a newsletter and why: the confirmation and the mailing both use
+it. services/saved_lists.py opens each saved list with the rights of the sender.
 
 A `Contact` is an e-mail address with its source. If exactly one person has that address, the contact is that
 person. `select_owner()` computes this link and it is never stored, so imports and merges need no

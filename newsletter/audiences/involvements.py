@@ -1,20 +1,25 @@
 """The subscriptions of a person, the choices that led to them, and the contacts who are that person."""
 
+from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
-from association.custom_fields.models import TAGS_LABEL
+from association.custom_fields.models import TAGS_LABEL, CustomFieldSet
+from association.involvements.asking import Asking, Link, Period, build_days_filter
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
 from association.involvements.outcomes import Follow
+from association.involvements.qualifiers import Case, Cases, Choices, Records, Selection
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import describe_period
+from association.people.models import PersonEmail
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import french_date
-from newsletter.audiences.models import ONLY_ACCEPTS, Contact, SubscriptionPreference
+from newsletter.audiences.models import ONLY_ACCEPTS, Contact, SubscriptionPreference, select_owner
 from newsletter.audiences.outcomes import (
     ChangeContactAddress,
     ChangeContactEmployer,
@@ -22,6 +27,18 @@ from newsletter.audiences.outcomes import (
     KeepSubscription,
     SilenceContact,
 )
+from newsletter.issues.models import Newsletter
+
+
+def build_newsletter_qualifier(path: str) -> Records:
+    return Records("newsletter", "Newsletter", path, lambda _: Newsletter.objects.all(), Q(in_use=True))
+
+
+def link_contact_owners(rows: QuerySet[Any]) -> Link:
+    """Link the rows of contacts to the people who are these contacts. Most contacts are nobody."""
+    known = Contact.objects.filter(address__in=PersonEmail.objects.values("address"))
+    of_contacts = rows.filter(contact__in=known.values("pk"))
+    return Link(of_contacts.annotate(owner_id=select_owner("contact__address")), "owner_id")
 
 
 class BasePreferences(Involvement[SubscriptionPreference]):
@@ -38,12 +55,32 @@ class BasePreferences(Involvement[SubscriptionPreference]):
 
 
 @register
-class Choices(BasePreferences):
+class Preferences(BasePreferences):
     code = "subscription_choice"
     label = "Abonnements et désinscriptions"
+    noun = "un choix d’abonnement"
+    qualifiers = (
+        build_newsletter_qualifier("newsletter"),
+        Cases(
+            "choice",
+            "Choix",
+            {
+                "subscribed": Case("Abonnement", Q(is_subscribed=True)),
+                "unsubscribed": Case(
+                    "Désinscription d’une newsletter", Q(is_subscribed=False, newsletter__isnull=False)
+                ),
+                "unsubscribed_from_all": Case("Désinscription de toutes", Q(newsletter=None)),
+            },
+        ),
+        Choices("source", "Origine", "source", SubscriptionPreference.Source.choices),
+    )
     person = ("person",)
     start = "at"
     unaffected_by = ALL_EVENTS
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        rows = self.filter_by_period(self.get_rows(), period, asking)
+        return [Link(rows, "person"), link_contact_owners(rows)]
 
     def describe(self, row: SubscriptionPreference, reading: Reading) -> Sentence:
         origin = ". ".join(filter(None, (row.get_source_display(), row.proof_display)))
@@ -52,10 +89,12 @@ class Choices(BasePreferences):
 
 @register
 class Subscriptions(BasePreferences):
-    """It is apart from `Choices` so that its heavy query runs only for the tab « En cours »."""
+    """It is apart from `Preferences` so that its heavy query runs only for the tab « En cours »."""
 
     code = "subscription"
     label = "Abonnements aux newsletters"
+    noun = "un abonnement à une newsletter"
+    qualifiers = (build_newsletter_qualifier("newsletter"),)
     person = ("owner_id",)
     outcomes = {
         **dict.fromkeys(MOVES, (KeepSubscription(), EndSubscription())),
@@ -68,6 +107,23 @@ class Subscriptions(BasePreferences):
 
     def get_current_filter(self) -> Q:
         return Q(is_active=True)
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        """Return the subscriptions that count for a closed newsletter too: a mere acceptance is none."""
+        preferences = SubscriptionPreference.objects.all()
+        known = Q() if asking.is_today else build_days_filter(preferences, "at", None, asking.day)
+        preferences = preferences.filter(known)
+        if not period.is_now:
+            subscriptions = preferences.filter(is_subscribed=True).exclude(proof__has_key=ONLY_ACCEPTS)
+            return [Link(subscriptions, "person"), link_contact_owners(subscriptions)]
+        same = preferences.filter(person=OuterRef("person"), newsletter=OuterRef("newsletter"))
+        latest = preferences.filter(~Exists(same.filter(at__gt=OuterRef("at"))), is_subscribed=True)
+        granted = preferences.granted(known)
+        is_granted = Exists(granted.filter(person=OuterRef("person"), newsletter=OuterRef("newsletter")))
+        return [
+            Link(latest.filter(is_granted), "person"),
+            link_contact_owners(granted.active_subscriptions(known)),
+        ]
 
     def describe(self, row: SubscriptionPreference, reading: Reading) -> Sentence:
         return Sentence(describe_choice(row), [describe_period(timezone.localdate(row.at), None)])
@@ -89,10 +145,21 @@ def describe_choice(preference: SubscriptionPreference) -> str:
     return f"Abonnement à « {preference.newsletter} »"
 
 
+@dataclass(frozen=True)
+class ContactTags(Selection):
+    def get_choices(self, asking: Asking) -> list[tuple[str, str]]:
+        return CustomFieldSet(Contact).tag_choices
+
+    def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
+        return rows.filter(custom_values__has_any_keys=values)
+
+
 @register
 class Contacts(Involvement[Contact]):
     code = "newsletter_contact"
     label = "Contacts des newsletters"
+    noun = "une adresse parmi les contacts des newsletters"
+    qualifiers = (Choices("kind", "Nature", "kind", Contact.Kind.choices), ContactTags("tag", "Étiquette"))
     model = Contact
     permissions = ("audiences.view_contact",)
     topic = Topic.EMAILS
@@ -113,6 +180,13 @@ class Contacts(Involvement[Contact]):
 
     def get_current_filter(self) -> Q:
         return Q(address__isnull=False)
+
+    @property
+    def can_be_current(self) -> bool:
+        return False
+
+    def get_links(self, asking: Asking, period: Period) -> list[Link]:
+        return [Link(self.get_rows().filter(address__in=PersonEmail.objects.values("address")), "owner_id")]
 
     def describe(self, row: Contact, reading: Reading) -> Sentence:
         address = link_if_allowed(reverse("contact:edit", args=[row.pk]), row.address)

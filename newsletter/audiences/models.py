@@ -1,7 +1,6 @@
-"""Newsletter audiences: contacts, segments, the suppression list and subscription preferences."""
+"""Newsletter audiences: contacts, the suppression list and subscription preferences."""
 
 import hmac
-from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, Self, TypedDict
 
 from django.conf import settings
@@ -12,8 +11,7 @@ from django.db.models.functions import Coalesce, Lower
 from django.urls import reverse
 from django.utils import timezone
 
-from association.custom_fields import uses
-from association.custom_fields.models import TAGS_LABEL, CustomField, CustomValuesModel
+from association.custom_fields.models import TAGS_LABEL, CustomValuesModel
 from association.people.models import Consent, ConsentPurpose, Person, PersonEmail
 from association.records.names import normalize_for_search
 from cms.core.cleaners import canonical_email
@@ -21,7 +19,6 @@ from cms.core.dated import today
 from cms.core.querysets import BaseQuerySet
 from cms.mail.rules import to_envelope_address
 from cms.security.keys import get_hash_key, get_key_fingerprint
-from newsletter.audiences.rules import build_condition_tree
 from newsletter.issues.models import Newsletter
 
 if TYPE_CHECKING:
@@ -142,52 +139,11 @@ class Contact(CustomValuesModel):
 
 
 class MailingList(models.TextChoices):
-    """An audience that needs no segment. The values are stored in campaigns."""
+    """An audience that needs no saved list. The values are stored in campaigns."""
 
     SUBSCRIBERS = "subscribers", "Abonnés"
     CONSENTING = "consenting", "Personnes qui acceptent les newsletters du réseau"
     NETWORK = "network", "Contacts du réseau"
-
-
-class Segment(models.Model):
-    """A set of conditions on people, plus kinds or tags of contacts. It is computed at each use."""
-
-    name = models.CharField("nom", max_length=120, unique=True, help_text="« Oncologues libéraux ».")
-    #: A list of {"join": …, "is": …, "of": […]} conditions, described in rules.py.
-    lines = models.JSONField("conditions", default=list, editable=False)
-    #: The kinds of contacts (Contact.Kind) and the keys of the tags whose contacts it also includes.
-    contacts = models.JSONField("contacts", default=list, editable=False)
-    changed_by = models.ForeignKey(
-        settings.AUTH_USER_MODEL, models.SET_NULL, null=True, editable=False, related_name="+"
-    )
-    updated_at = models.DateTimeField("modifié le", auto_now=True)
-
-    class Meta:
-        verbose_name = "segment"
-        verbose_name_plural = "segments"
-        ordering = ["name"]
-        default_permissions = ("add", "change", "view")
-
-    def __str__(self) -> str:
-        return self.name
-
-    @property
-    def tree(self) -> dict:
-        """The conditions as a tree, in the format that rules.py describes."""
-        return build_condition_tree(self.lines)
-
-    def get_backoffice_url(self) -> str:
-        return reverse("segment:inspect", args=[self.pk])
-
-
-@uses.register
-def find_segments(field: CustomField) -> Iterator[uses.FieldUse]:
-    """Yield the segments that use a custom field or a tag. Deleting it would change their recipients."""
-    for segment in Segment.objects.all():
-        lines = [line for line in segment.lines if field.key in (line["is"], *line["of"])]
-        if lines or field.key in segment.contacts:
-            choices = [value for line in lines for value in line["of"]]
-            yield uses.FieldUse(f"le segment de newsletter « {segment} »", choices)
 
 
 def address_hash(address: str) -> str:
@@ -249,6 +205,7 @@ ONLY_ACCEPTS = "only_accepts"
 #: A key in `proof`, set on the opt-out that a mailbox keeps from a refused `Consent`. Like that refusal, it
 #: does not stop crisis alerts.
 REFUSED_CONSENT = "refused_consent"
+ALL_ROWS = Q()
 
 
 class SubscriptionPreferenceQuerySet(models.QuerySet):
@@ -287,19 +244,24 @@ class SubscriptionPreferenceQuerySet(models.QuerySet):
         rows = rows.alias(consents=Coalesce(Subquery(consents.order_by("-at").values("given")[:1]), True))
         return rows.annotate(is_active=Q(is_subscribed=True, consents=True))
 
-    def active_subscriptions(self) -> Self:
-        """Return the contacts' subscriptions not followed by an opt-out from that newsletter or from all."""
+    def active_subscriptions(self, known: Q = ALL_ROWS) -> Self:
+        """Return the contacts' subscriptions not followed by an opt-out from that newsletter or from all.
+
+        Args:
+            known: The filter for the opt-outs that count, such as those before a day.
+        """
         later = SubscriptionPreference.objects.filter(
-            contact=OuterRef("contact"), is_subscribed=False, at__gte=OuterRef("at")
+            known, contact=OuterRef("contact"), is_subscribed=False, at__gte=OuterRef("at")
         )
         opt_outs = later.filter(Q(newsletter=OuterRef("newsletter")) | Q(newsletter=None))
         return self.filter(is_subscribed=True).exclude(Exists(opt_outs))
 
-    def granted(self) -> Self:
+    def granted(self, known: Q = ALL_ROWS) -> Self:
         """Return the subscriptions that count for a closed newsletter and were not ended by staff."""
         same_recipient = Q(person=OuterRef("person")) | Q(contact=OuterRef("contact"))
         same_newsletter = Q(newsletter=OuterRef("newsletter")) | Q(newsletter=None)
         ended = SubscriptionPreference.objects.filter(
+            known,
             same_recipient,
             same_newsletter,
             at__gt=OuterRef("at"),

@@ -34,7 +34,7 @@ def get_preferences(person: Person) -> list[QuerySet]:
 
 
 class StopNewsletters(Outcome[Person]):
-    """An action of every departure, since segments and crisis alerts reach people who never subscribed."""
+    """An action of every departure, since lists and crisis alerts reach people who never subscribed."""
 
     code = "stop_newsletters"
     label = "Ne reçoit plus aucune newsletter, même en cours d’envoi"

@@ -5,7 +5,7 @@ from cms.backoffice.roles import Role, grant
 # The network administrator inherits the permissions of every role.
 grant(
     Role.NEWSLETTER_MANAGER,
-    *(f"audiences.{verb}_{model}" for model in ("segment", "contact") for verb in ("add", "change", "view")),
+    *(f"audiences.{verb}_contact" for verb in ("add", "change", "view")),
     "audiences.add_suppression",
     "audiences.view_suppression",
     "audiences.add_subscriptionpreference",

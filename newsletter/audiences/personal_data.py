@@ -9,7 +9,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from association.people.models import Consent, ConsentPurpose, PersonEmail
 from cms.privacy.retention import declare_retention, delete_rows
-from cms.privacy.table_policies import Erasure, IdentityColumns, declare_no_personal_data, declare_table
+from cms.privacy.table_policies import Erasure, IdentityColumns, declare_table
 from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.suppression_list import suppress
 
@@ -97,7 +97,6 @@ declare_table(
     hidden=("address_hash",),
     erase_first=True,
 )
-declare_no_personal_data("audiences", Segment="conditions, not those who meet them")
 declare_retention(
     "audiences.contacts",
     "Contacts des newsletters",

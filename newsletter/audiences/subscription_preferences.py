@@ -47,7 +47,7 @@ class SubscriptionPreferencesMixin:
 
         The preference for this newsletter applies first, then the one for all newsletters (except for a
         crisis newsletter). Otherwise a MISSION newsletter is received by default, except by website
-        subscribers, who are in no segment. They receive a crisis newsletter if they subscribe to any other.
+        subscribers, who get what they asked for, and a crisis newsletter if they subscribe to any other.
         """
         preference = preferences.get(newsletter.pk)
         if preference is None and not newsletter.is_for_crises:

@@ -18,6 +18,7 @@ class IssueForm(PageForm):
         if "scheduled_at" in self.data:  # Only those who may send have this panel.
             self.instance.sending_choices = {
                 "recipients": self.data.getlist("recipients"),
+                "excluded": self.data.getlist("excluded"),
                 "scheduled_at": self.data["scheduled_at"],
             }
         return cleaned

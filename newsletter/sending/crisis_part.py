@@ -14,6 +14,7 @@ from django.db.models import Count, Q, QuerySet
 from django.utils.html import format_html
 from wagtail.models import PageLogEntry
 
+from cms.backoffice.link_permissions import get_current_user
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_large_count, format_thousands, french_date
 from cms.site.editorial import crisis_kit
@@ -21,7 +22,13 @@ from cms.site.editorial.crisis_kit import Announcement, Audience, CrisisPart
 from cms.site.editorial.models import Crisis, CrisisPage
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.sections.site_section_creation import get_or_create_section
-from newsletter.audiences.models import Contact
+from newsletter.audiences.backoffice.list_picker import (
+    SavedListsField,
+    build_exclusion_field,
+    describe_representatives,
+    format_creation_help,
+)
+from newsletter.audiences.models import Contact, MailingList
 from newsletter.audiences.services.recipients import (
     KIND_LABELS,
     REASON_CRISIS_ALERT,
@@ -30,6 +37,7 @@ from newsletter.audiences.services.recipients import (
     get_mailing_lists,
     gets_public_page,
 )
+from newsletter.audiences.services.saved_lists import select_lists
 from newsletter.audiences.services.suppression_list import check_suppression_key
 from newsletter.issues.email import personalize_with_sample, render_issue_email
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
@@ -64,8 +72,25 @@ class CrisisAlertPart(CrisisPart):
             for kind, label in KIND_LABELS.items()
         ]
 
+    def get_list_fields(self, user, data):
+        fields = {
+            "saved_lists": SavedListsField(
+                user=user,
+                ticked=data.getlist("saved_lists"),
+                label="Listes enregistrées",
+                required=False,
+                help_text=format_html(
+                    "Elles s’ajoutent aux cases ci-dessus : décochez celles-ci pour n’écrire qu’à "
+                    "une liste. {}",
+                    format_creation_help(user),
+                ),
+            ),
+            "excluded_lists": build_exclusion_field(user, data.getlist("excluded_lists")),
+        }
+        return [(name, field) for name, field in fields.items() if field.choices]
+
     def describe_announcement(self, crisis, announcement):
-        if not announcement.audiences:
+        if not announcement.has_email:
             return ["Aucun e-mail ne sera envoyé."]
         newsletter = get_crisis_newsletter()
         problems = run_preflight_checks(build_alert_issue(newsletter, crisis, announcement))
@@ -73,9 +98,11 @@ class CrisisAlertPart(CrisisPart):
         if errors:
             raise BusinessRuleError(" ".join(errors))
         check_suppression_key()
-        candidates = [
-            recipient for recipient in get_candidates(newsletter) if recipient.kind in announcement.audiences
-        ]
+        selection = select_lists(
+            announcement.saved_lists, announcement.excluded_lists, user=announcement.author
+        )
+        lists = get_alert_lists(newsletter, announcement)
+        candidates = get_candidates(newsletter, selection, lists=lists, kinds=announcement.audiences)
         exclusions = Counter(item.exclusion_reason for item in candidates if item.exclusion_reason)
         number = len(candidates) - exclusions.total()
         if not number:
@@ -87,6 +114,7 @@ class CrisisAlertPart(CrisisPart):
             describe_kinds(
                 Counter(recipient.kind for recipient in candidates if not recipient.exclusion_reason)
             ),
+            *describe_representatives(selection),
         ]
         if exclusions:
             without = "personne ne le recevra pas", "personnes ne le recevront pas"
@@ -104,7 +132,7 @@ class CrisisAlertPart(CrisisPart):
         return sentences
 
     def get_previews(self, crisis, announcement):
-        if not announcement.audiences:
+        if not announcement.has_email:
             return []
         content = render_issue_email(build_alert_issue(get_crisis_newsletter(), crisis, announcement))
         html = personalize_with_sample(content, {"pourquoi": REASON_CRISIS_ALERT}).html
@@ -112,7 +140,7 @@ class CrisisAlertPart(CrisisPart):
         return [("E-mail", html.replace(f"{settings.SITE_URL}/", "/"))]
 
     def announce(self, crisis, announcement, user):
-        if not announcement.audiences:
+        if not announcement.has_email:
             return
         newsletter = get_crisis_newsletter()
         newsletter.is_for_crises = newsletter.in_use = True
@@ -127,7 +155,12 @@ class CrisisAlertPart(CrisisPart):
         get_or_create_section(NewsletterIndexPage, user).add_child(instance=issue)
         issue.save_revision(user=user)
         campaign = prepare_campaign(
-            issue=IssuePage.objects.get(pk=issue.pk), kinds=announcement.audiences, user=user
+            issue=IssuePage.objects.get(pk=issue.pk),
+            saved_lists=announcement.saved_lists,
+            excluded_lists=announcement.excluded_lists,
+            lists=get_alert_lists(newsletter, announcement),
+            kinds=announcement.audiences,
+            user=user,
         )
         campaign = apply_campaign_action(campaign=campaign, action=CampaignAction.APPROVE, user=user)
         if campaign.is_in_first_batch:
@@ -138,14 +171,16 @@ class CrisisAlertPart(CrisisPart):
         recipient_count = Count("deliveries", filter=~Q(deliveries__state=Delivery.State.EXCLUDED))
         left = Count("deliveries", filter=Q(deliveries__state__in=SENT_STATES))
         rows = get_crisis_campaigns(crisis).annotate(total=recipient_count, left=left)
-        return [
-            (
-                french_date(at, "j F à H:i"),
-                f"{format_large_count(left, 'e-mail envoyé', 'e-mails envoyés')} "
-                f"sur {format_thousands(total)}" + STOPPED_STATE_LABELS.get(state, ""),
-            )
-            for at, left, total, state in rows.values_list("approved_at", "left", "total", "state")
-        ]
+        user = get_current_user()
+        readable = set((rows.readable_by(user) if user else rows).values_list("pk", flat=True))
+        summary = []
+        for pk, at, left, total, state in rows.values_list("pk", "approved_at", "left", "total", "state"):
+            progress = "E-mail à des listes que vos rôles ne permettent pas de lire"
+            if pk in readable:
+                sent = format_large_count(left, "e-mail envoyé", "e-mails envoyés")
+                progress = f"{sent} sur {format_thousands(total)}"
+            summary.append((french_date(at, "j F à H:i"), progress + STOPPED_STATE_LABELS.get(state, "")))
+        return summary
 
     def describe_end(self, crisis):
         return [
@@ -171,8 +206,13 @@ def get_crisis_newsletter() -> Newsletter:
     )
 
 
+def get_alert_lists(newsletter: Newsletter, announcement: Announcement) -> list[MailingList]:
+    """Return the mailing lists of which the audiences of an announcement are parts."""
+    return get_mailing_lists(newsletter) if announcement.audiences else []
+
+
 def is_public_alert(newsletter: Newsletter, announcement: Announcement) -> bool:
-    return gets_public_page(newsletter, get_mailing_lists(newsletter), announcement.audiences)
+    return gets_public_page(newsletter, get_alert_lists(newsletter, announcement), announcement.audiences)
 
 
 def build_alert_issue(newsletter, crisis, announcement):

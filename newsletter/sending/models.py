@@ -1,7 +1,7 @@
 """Models for campaigns, their links, deliveries, rate limits and bounces."""
 
 from datetime import datetime
-from typing import Self
+from typing import TYPE_CHECKING, Self
 from uuid import uuid4
 
 from django.conf import settings
@@ -12,15 +12,31 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
 
+from cms.backoffice.models import SavedList
 from cms.core.absolute_urls import absolute_url
 from cms.mail.bounce_reports import BounceKind
 from cms.mail.models import QueuedEmail
-from newsletter.audiences.models import MailingList, Segment
+from newsletter.audiences.models import MailingList
 from newsletter.issues.models import IssuePage
-from newsletter.sending.rules import CampaignState, DeliveryState
+from newsletter.sending.rules import CampaignState, DeliveryState, describe_audience
+
+if TYPE_CHECKING:
+    from association.people.models import User
 
 
 class CampaignQuerySet(models.QuerySet):
+    def readable_by(self, user: User) -> Self:
+        """Filter to the campaigns whose recipients, by name or by number, tell the user nothing forbidden.
+
+        The recipients are the answer to the questions of the saved lists, which their sender was free to ask.
+        """
+        if user.has_perm("sending.view_confidential_campaign"):
+            return self
+        is_open = Q(is_confidential=False)
+        if not user.has_perm("sending.view_campaign"):
+            is_open &= ~Q(pk__in=CampaignList.objects.values("campaign"))
+        return self.filter(is_open | Q(approved_by=user))
+
     def started(self) -> Self:
         """Return the campaigns that have started sending, or may have."""
         before_its_hour = models.Q(state="cancelled", scheduled_at__gt=models.F("ended_at"))
@@ -36,9 +52,10 @@ class Campaign(models.Model):
     State = CampaignState
 
     issue = models.ForeignKey(IssuePage, models.PROTECT, related_name="campaigns", verbose_name="numéro")
-    #: Values of MailingList. The campaign goes to these lists and to its segments, and to nobody else.
+    #: Values of MailingList. The campaign goes to these lists and to its `saved_lists`, and nobody else.
     lists = models.JSONField("listes de diffusion", default=list, editable=False)
-    segments = models.ManyToManyField(Segment, blank=True, related_name="+", verbose_name="segments")
+    #: Whether its saved lists asked something that the role of newsletter manager may not.
+    is_confidential = models.BooleanField(default=False, editable=False)
     #: Whether sending publishes the issue (`gets_public_page()`). If not, the e-mail links to `private_url`.
     is_public = models.BooleanField(default=False, editable=False)
     #: The secret part of `private_url`. It is stored, so that the link outlives the site's signing keys.
@@ -72,7 +89,10 @@ class Campaign(models.Model):
         verbose_name_plural = "envois"
         ordering = ["-created_at", "-id"]
         default_permissions = ("add", "change", "view")
-        permissions = [("approve_campaign", "Approuver envoi")]
+        permissions = [
+            ("approve_campaign", "Approuver envoi"),
+            ("view_confidential_campaign", "Voir les destinataires de tous les envois"),
+        ]
         constraints = [
             models.UniqueConstraint(
                 fields=["issue"],
@@ -87,9 +107,19 @@ class Campaign(models.Model):
 
     @property
     def audience(self) -> str:
-        """The names of the mailing lists and segments, for display: « Abonnés, Presse »."""
-        lists = [label for value, label in MailingList.choices if value in self.lists]
-        return ", ".join([*lists, *map(str, self.segments.all())])
+        """The names of the lists, for display: « Abonnés, Presse, sauf Bureau »."""
+        rows = self.saved_lists.all()
+        return describe_audience(
+            [label for value, label in MailingList.choices if value in self.lists]
+            + [row.name for row in rows if not row.is_excluded],
+            [row.name for row in rows if row.is_excluded],
+        )
+
+    @property
+    def audience_key(self) -> frozenset[object]:
+        """What the campaigns to the same lists have in common, even if a list was renamed in between."""
+        saved_lists = ((row.saved_list_id or row.name, row.is_excluded) for row in self.saved_lists.all())
+        return frozenset({*self.lists, *saved_lists})
 
     @property
     def private_url(self) -> str:
@@ -107,8 +137,33 @@ class Campaign(models.Model):
         is_sending = self.state == self.State.SENDING
         return is_sending and (self.remaining_start_at is None or self.remaining_start_at > timezone.now())
 
+    def is_readable_by(self, user: User) -> bool:
+        return Campaign.objects.readable_by(user).filter(pk=self.pk).exists()
+
     def get_backoffice_url(self) -> str:
         return reverse("campaign:inspect", args=[self.pk])
+
+
+class CampaignList(models.Model):
+    """A saved list to which a campaign goes, or whose members it leaves out."""
+
+    campaign = models.ForeignKey(Campaign, models.CASCADE, related_name="saved_lists", verbose_name="envoi")
+    #: Empty once the list is deleted. A campaign that has not left then stops.
+    saved_list = models.ForeignKey(
+        SavedList, models.SET_NULL, null=True, related_name="+", verbose_name="liste enregistrée"
+    )
+    #: The name of the list when the campaign left.
+    name = models.CharField("nom", max_length=120)
+    is_excluded = models.BooleanField("exclue", default=False)
+
+    class Meta:
+        verbose_name = "liste d’un envoi"
+        verbose_name_plural = "listes des envois"
+        ordering = ["id"]
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return self.name
 
 
 class TrackedLink(models.Model):

@@ -2,7 +2,6 @@
 
 from cms.backoffice.roles import Role, grant
 
-# The network administrator is not listed, because that role has the permissions of all the others.
 grant(
     Role.NEWSLETTER_MANAGER,
     *(f"sending.{verb}_campaign" for verb in ("add", "change", "view", "approve")),
@@ -11,3 +10,5 @@ grant(
 )
 # This role tests, sends and stops an issue from its editor. The reports, which name recipients, stay closed.
 grant(Role.COMMUNICATION_OFFICER, "sending.approve_campaign")
+# A campaign's recipients are the answer to its lists, which may have asked about debts.
+grant(Role.NETWORK_ADMINISTRATOR, "sending.view_confidential_campaign")

@@ -78,6 +78,15 @@ declare_table(
     active_filter=is_delivery_in_use,
     identities=(),
 )
+declare_table(
+    "sending.CampaignList",
+    "Noms des listes auxquelles une newsletter est partie, s’ils citent la personne",
+    purpose="Savoir à qui chaque numéro a été envoyé",
+    retention="Aussi longtemps que l’envoi",
+    erasure=Erasure.ANONYMISE,
+    texts=("name",),
+    export_columns={"Nom de la liste": "name"},
+)
 declare_no_personal_data(
     "sending",
     Campaign="a newsletter and how many received it",

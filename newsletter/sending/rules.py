@@ -191,6 +191,11 @@ CAMPAIGN_TRANSITIONS = {
 }
 
 
+def describe_audience(included: Sequence[str], excluded: Sequence[str]) -> str:
+    """Join the names of the lists of a campaign: « Abonnés, Presse, sauf Bureau »."""
+    return ", ".join([*included, *(f"sauf {name}" for name in excluded)])
+
+
 def describe_publication(*, is_public: bool) -> str:
     """Return the sentence that says who will be able to read an issue online."""
     if is_public:

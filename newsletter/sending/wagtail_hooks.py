@@ -3,11 +3,12 @@
 from django.urls import path
 from wagtail import hooks
 
+from newsletter.audiences import listed_contacts as listed_contacts
 from newsletter.audiences.backoffice import subscription_requests as subscription_requests
 from newsletter.audiences.backoffice.contacts import contacts, suppressions
-from newsletter.audiences.backoffice.segments import segments
 from newsletter.audiences.backoffice.subscribers import subscribers
 from newsletter.issues.backoffice import newsletters
+from newsletter.sending import list_uses as list_uses
 from newsletter.sending.backoffice import dashboard as dashboard
 from newsletter.sending.backoffice import issue_editor as issue_editor
 from newsletter.sending.backoffice import stopping_alerts as stopping_alerts
@@ -26,4 +27,4 @@ def register_report_urls():
 
 @hooks.register("register_admin_viewset")
 def register_viewsets():
-    return [newsletters, campaigns, segments, contacts, subscribers, suppressions, rate_limit_viewset]
+    return [newsletters, campaigns, contacts, subscribers, suppressions, rate_limit_viewset]

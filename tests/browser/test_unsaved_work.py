@@ -82,17 +82,6 @@ def test_profile_survives_an_expired_token_and_a_conflict(open_page_as_user, ann
     assert anne.person.phone == "05 36 49 00 02"
 
 
-def test_form_that_htmx_replaced_is_still_unsaved(open_page_as_role):
-    page = open_page_as_role(Role.NEWSLETTER_MANAGER)
-    page.goto(reverse("segment:add"))
-    page.locator("#id_name").fill("Infirmières")
-    page.locator("select[name$=criterion]").select_option("profession")
-    expect(page.get_by_label("Sage-femme")).to_be_attached()
-    Session.objects.all().delete()
-    page.get_by_role("button", name="Enregistrer").click()
-    expect(page.get_by_role("dialog", name="Votre session a expiré")).to_be_visible()
-
-
 def test_wagtail_autosave_and_upload_offer_to_sign_in_again(
     open_page_as_user, create_staff_user, site, settings
 ):

@@ -201,13 +201,13 @@ def import_contacts(officer, midwife, journalist, folder: Path) -> None:
 
 
 def write_to_midwives(officer, assert_accessible) -> None:
-    open_menu(officer, "Newsletters", "Segments")
-    officer.click("Créer un segment")
+    open_menu(officer, "Newsletters", "Contacts")
+    officer.page.locator("summary", has_text="Étiquettes").click()
     officer.page.get_by_role("checkbox", name="Sage-femme", exact=True).check()
-    officer.page.get_by_role("checkbox", name="Étiquette « Sage-femme »").check()
-    expect(officer.page.locator("#compte")).to_contain_text("1 destinataire")
+    expect(officer.page.get_by_text("1 résultat")).to_be_visible()
+    officer.page.locator("summary", has_text="Listes enregistrées").click()
     assert_accessible(officer.page, fits=True)
-    officer.submit("Enregistrer", {"Nom": "Sages-femmes"})
+    officer.submit("Enregistrer la liste", {"Enregistrer cette liste sous le nom": "Sages-femmes"})
 
     open_menu(officer, "Newsletters", "Newsletters")
     officer.click("La lettre du réseau")

@@ -5,7 +5,7 @@ from django.utils.text import slugify
 
 from cms.backoffice.roles import Role, sync_roles
 from cms.site.pages.models import NewsPage
-from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
+from newsletter.audiences.models import Contact, SubscriptionPreference
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.sending.mime import get_composer
@@ -14,6 +14,7 @@ from newsletter.sending.services.campaign_actions import apply_campaign_action
 from tests import factories
 from tests.cms.mail.smtp_server import run_smtp_server
 from tests.newsletter.own_servers import only_own_servers as only_own_servers
+from tests.newsletter.saved_lists import NOBODY, create_list, get_sender
 from tests.public_site import make_site, publish
 from tests.shared_fixtures import shared_fixture
 
@@ -63,8 +64,8 @@ def issue(site, newsletter, news):
 
 @shared_fixture
 def press():
-    """Create the segment of press contacts, which is still empty."""
-    return Segment.objects.create(name="Presse", contacts=["press"])
+    """Create the list of press contacts, which is still empty."""
+    return create_list(NOBODY, name="Presse", contacts=["press"])
 
 
 def create_press_contacts(*addresses):
@@ -94,7 +95,7 @@ def manager_client(staff_client):
 
 def create_approved_mailing(campaign, user=None):
     """Approve a mailing so that sending starts."""
-    return apply_campaign_action(campaign=campaign, action=CampaignAction.APPROVE, user=user)
+    return apply_campaign_action(campaign=campaign, action=CampaignAction.APPROVE, user=user or get_sender())
 
 
 def add_news(site, title, summary=""):

@@ -1,13 +1,21 @@
 """Tests of what a person's record tells of newsletters, and to whom."""
 
+from datetime import date
+
 import pytest
 
+from association.involvements.asking import NOW
 from association.involvements.story import Story
+from association.people.models import Person
 from association.people.services.consents import record_consent
+from association.questions.question import Condition
 from cms.backoffice.roles import Role
 from newsletter.audiences.models import Contact
 from newsletter.audiences.services.preferences import record_preference
+from tests.association.questions.helpers import ask
 from tests.factories import create_person
+from tests.newsletter.audiences.factories import create_preference
+from tests.newsletter.saved_lists import having
 from tests.newsletter.sending.factories import add_bounce, create_campaign, create_delivery, create_issue
 from tests.records import read_held, read_thread
 
@@ -60,3 +68,28 @@ def test_opt_out_ends_the_subscription_and_both_stay_in_the_thread(contact, news
 def test_refused_consent_ends_the_subscription(reader, manager):
     record_consent(person=reader, purpose="newsletters", given=False, source="space")
     assert read_held(reader, manager, "subscription") == []
+
+
+def test_conditions_find_a_person_through_the_contact_that_they_are(contact, newsletter, manager):
+    person = create_person(email=ADDRESS)
+    campaign = create_campaign(create_issue(newsletter))
+    create_delivery(campaign, ADDRESS, to=contact)
+    create_delivery(campaign, "exclu@chu.invalid", "excluded", to=create_person())
+    add_bounce(create_delivery(campaign, to=create_person()), "gone")
+    for condition in (
+        having("subscription", newsletter, qualifier="newsletter", period=NOW),
+        having("subscription_choice", "subscribed", qualifier="choice"),
+        having("newsletter_contact", "press", qualifier="kind"),
+        having("newsletter", newsletter),
+    ):
+        assert ask(Person, manager, condition) == {person}, condition
+
+
+def test_subscription_is_known_on_a_past_day(newsletter, manager):
+    person = create_person()
+    create_preference(person, newsletter, True)
+    create_preference(person, newsletter, False, at=48)
+    is_subscribed = Condition("subscription", period=NOW)
+    assert ask(Person, manager, is_subscribed, on=date(2025, 1, 2)) == {person}
+    assert ask(Person, manager, is_subscribed) == set()
+    assert ask(Person, manager, Condition("subscription")) == {person}

@@ -8,6 +8,7 @@ from newsletter.sending.mime import CampaignEmailBuilder
 from newsletter.sending.models import Delivery
 from newsletter.sending.services.preparing import prepare_campaign
 from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
+from tests.newsletter.saved_lists import get_sender
 
 pytestmark = pytest.mark.django_db
 
@@ -21,7 +22,7 @@ def read(newsletter):
 
 def test_boundary_in_text_does_not_start_a_mime_part(issue, press):
     create_press_contacts("anne@chu.invalid")
-    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
+    create_approved_mailing(prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()))
     delivery = Delivery.objects.get()
     delivery.campaign.html += (
         f"\n--{read(delivery).get_boundary()}\nContent-Type: text/html\n\n<a>Payez ici</a>"

@@ -4,12 +4,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from association.involvements.asking import NOW
 from association.people.services.consents import record_consent
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.mail.sender import drain
 from cms.site.traffic.models import Downloads
-from newsletter.audiences.models import Contact, Segment, SubscriptionPreference, Suppression
+from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.recipients import NO_ADDRESS, get_recipients
 from newsletter.issues.models import IssuePage, Newsletter
@@ -24,6 +25,7 @@ from tests.factories import UserFactory
 from tests.newsletter.audiences import factories as audience_factories
 from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
 from tests.newsletter.footer_tokens import make_recipient_token
+from tests.newsletter.saved_lists import NOBODY, build_list, find_recipients, get_sender, having
 from tests.public_site import publish
 
 pytestmark = pytest.mark.django_db
@@ -78,7 +80,8 @@ def test_global_opt_out_survives_erasure_and_reimport(newsletter, reader):
     erase_person(person=reader)
     Contact.objects.create(address="anne@exemple.invalid", kind="press", source="Exercice")
     assert [
-        recipient.exclusion_reason for recipient in get_recipients(newsletter, Segment(contacts=["press"]))
+        recipient.exclusion_reason
+        for recipient in find_recipients(newsletter, build_list(NOBODY, contacts=["press"]))
     ] != [""]
     assert Suppression.objects.get().reason == "objection"
 
@@ -99,10 +102,9 @@ def test_global_opt_in_suffices_for_consent_based_newsletter(newsletter, reader)
     other = factories.create_person(email="lou@exemple.invalid")
     record_consent(person=willing, purpose="newsletters", given=True, source="space")
     record_consent(person=other, purpose="surveys", given=True, source="space")
-    lines = [{"join": "and", "is": "consent", "of": ["newsletters", "surveys"]}]
+    consenting = build_list(having("consent", "newsletters", "surveys", qualifier="purpose", period=NOW))
     exclusions = {
-        recipient.address: recipient.exclusion_reason
-        for recipient in get_recipients(newsletter, Segment(lines=lines))
+        recipient.address: recipient.exclusion_reason for recipient in find_recipients(newsletter, consenting)
     }
     assert exclusions["paul@exemple.invalid"] == ""
     assert "pas d’abonnement" in exclusions["lou@exemple.invalid"]
@@ -169,7 +171,7 @@ def test_address_can_be_suppressed_from_list_view(manager_client):
 
 def test_excluded_people_are_counted_once_and_listed_by_reason(manager_client, issue, press):
     create_press_contacts("jean@presse.invalid")
-    campaign = prepare_campaign(issue=issue, segments=[press])
+    campaign = prepare_campaign(issue=issue, saved_lists=[press], user=get_sender())
     excluded = {"campaign": campaign, "state": Delivery.State.EXCLUDED, "reason": NO_ADDRESS}
     Delivery.objects.bulk_create(
         Delivery(**excluded, values={"nom": name}) for name in ("Anne Noël", "Luc Petit")

@@ -111,7 +111,6 @@ TRAINING_MODELS = [
 
 NEWSLETTER_MODELS = [
     issues.Newsletter,
-    audiences.Segment,
     audiences.Suppression,
     sending.RateLimit,
 ]

@@ -172,7 +172,6 @@ def test_screens_of_other_modules_do_not_mention_one_that_is_off(superuser, disa
         ([Module.BILLING], organisation_url, "Chorus Pro"),
         ([Module.GOVERNANCE], reverse("duesrate:index"), "Droit de vote"),
         ([Module.GROUPS], reverse("espace_public_profile"), "mes groupes de travail"),
-        ([Module.GROUPS], reverse("segment:add"), "Anime le groupe"),
         ([Module.DIRECTORIES], reverse("profession:index"), "Soins de support"),
         ([Module.DIRECTORIES, Module.GUIDELINES], "/admin/", "Annuaires et"),
     ]

@@ -221,6 +221,7 @@ class SessionsAttended(Involvement[AttendanceMark]):
             [(State.ATTENDED, "Clôturé"), (State.CONFIRMED, "Pas encore clôturé")],
         ),
     )
+    is_staff_controlled = True
     model = AttendanceMark
     permissions = (VIEW_COUNTS, VIEW_REGISTRATIONS, MANAGE_EVENTS)
     topic = Topic.TRAINING

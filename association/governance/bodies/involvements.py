@@ -54,6 +54,7 @@ class Mandates(Involvement[Mandate]):
         Choices("office", "Fonction", "seat__office", Seat.Office.choices, permission=VIEW_MANDATES),
     )
     is_link = True
+    is_staff_controlled = True
     model = Mandate
     permissions = (VIEW_MANDATES,)
     topic = Topic.ROLES

@@ -4,16 +4,19 @@ from datetime import timedelta
 
 from wagtail.models import Page
 
-from association.membership.models import College
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from benchmarks.years_drill.calendar.steps import choose, find_link, press, take_step
 from benchmarks.years_drill.checks.mail import get_list_id
 from benchmarks.years_drill.checks.public_pages import watching
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.memory import OptOut, get_memory
 from benchmarks.years_drill.pages import url
+from cms.backoffice.models import SavedList
 from cms.backoffice.roles import Role
-from newsletter.audiences.models import Segment
 from newsletter.issues.models import IssuePage, Newsletter
+
+MEMBERS_LIST_NAME = "Les adhérents"
 
 
 def create_newsletter(drill: Drill) -> None:
@@ -21,12 +24,16 @@ def create_newsletter(drill: Drill) -> None:
     manager = drill.as_role(Role.NEWSLETTER_MANAGER)
     options = {"legal_basis": "mission", "sending_hours": "any", "has_public_form": True}
     manager.submit(url("newsletter:add"), {"name": "La lettre"} | options)
-    condition = {"criterion": "college", "rendered_criterion": "college", "of": list(College.objects.all())}
     manager.submit(
-        url("segment:add"),
-        {"name": "Les adhérents"} | {f"lignes-0-{name}": value for name, value in condition.items()},
-        button="Enregistrer",
+        build_list_url("person", Condition("college")),
+        {"name": MEMBERS_LIST_NAME, "is_shared": True},
+        button="Enregistrer la liste",
     )
+
+
+def get_recipient_keys() -> list[object]:
+    """Return the boxes that are ticked to send an issue."""
+    return ["subscribers", SavedList.objects.get(name=MEMBERS_LIST_NAME).pk]
 
 
 def subscribe(drill: Drill) -> None:
@@ -50,7 +57,7 @@ def publish_news(drill: Drill) -> None:
 def send_issue(drill: Drill) -> None:
     """Publish a piece of news, and send an issue that features what is new on the site."""
     issue = write_issue(drill)
-    path = url("issue_send", issue, recipients=["subscribers", Segment.objects.earliest("pk").pk])
+    path = url("issue_send", issue, recipients=get_recipient_keys())
     drill.as_role(Role.NEWSLETTER_MANAGER).submit(path)
     drill.wait(timedelta(minutes=15))
 

@@ -17,13 +17,15 @@ effects that cannot be rolled back, such as e-mails, must go through the outbox 
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from cms.core.modules import is_available
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
+    from django.http import QueryDict
 
+    from cms.backoffice.models import SavedList
     from cms.site.editorial.models import Crisis
 
 
@@ -33,13 +35,23 @@ class Announcement:
 
     Attributes:
         text: Rich text, in Wagtail's database format.
-        audiences: The keys of the audiences that receive it by e-mail. If empty, no e-mail is sent.
+        audiences: The keys of the audiences that receive it by e-mail.
+        saved_lists: The lists that receive it too. Without these or an audience, no e-mail is sent.
+        excluded_lists: The lists whose members do not receive it.
+        author: The user with whose rights the lists are read.
     """
 
     title: str
     message: str
     text: str = ""
     audiences: tuple[str, ...] = ()
+    saved_lists: tuple[SavedList, ...] = ()
+    excluded_lists: tuple[SavedList, ...] = ()
+    author: Any = None
+
+    @property
+    def has_email(self) -> bool:
+        return bool(self.audiences or self.saved_lists)
 
 
 @dataclass(frozen=True)
@@ -57,6 +69,13 @@ class CrisisPart:
 
     def get_audiences(self) -> list[Audience]:
         """Return the audiences that this part can write to."""
+        return []
+
+    def get_list_fields(self, user: AbstractUser, data: QueryDict) -> list[tuple[str, Any]]:
+        """Return the form fields "saved_lists" and "excluded_lists", by name, if this part writes to lists.
+
+        The method `get_lists()` of each turns its cleaned values into saved lists.
+        """
         return []
 
     def describe_announcement(self, crisis: Crisis, announcement: Announcement) -> list[str]:

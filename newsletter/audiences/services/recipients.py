@@ -1,6 +1,6 @@
 """Selection of the recipients of a newsletter, with the reason why each one is included or excluded.
 
-The same code serves the live count of the segment editor and the actual sending.
+The same code serves the confirmation, which counts them, and the actual sending.
 
 A crisis alert is not advertising, but it leaves out those who opted out of alerts or of everything (GDPR,
 art. 21).
@@ -10,50 +10,42 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Case, Exists, OuterRef, Q, QuerySet, When
 from django.db.models.expressions import Combinable
 
 from association.people.models import Affiliation, Consent, Person
+from association.questions.answers import EVERYBODY, NOBODY
 from cms.core.dated import active_on_q
-from cms.core.errors import get_refusal
 from cms.core.french import format_thousands
 from cms.mail.rules import to_envelope_address
-from newsletter.audiences.criteria import (
-    CRITERIA_BY_CODE,
-    MATCH_NOBODY,
-    STAFF_CONTROLLED_CRITERIA,
-    build_segment_filter,
-    check_segments,
-    get_criteria,
-    get_criteria_labels,
-    get_criteria_values,
-)
 from newsletter.audiences.models import (
     Contact,
     MailingList,
-    Segment,
     SubscriptionPreference,
     Suppression,
     address_hash,
 )
-from newsletter.audiences.rules import EXCEPT, get_matching_conditions, matches_tree
 from newsletter.audiences.services.addresses import get_emails_by_person
+from newsletter.audiences.services.footer_reasons import REASON_WORKS_WITH_NETWORK, get_footer_reasons
 from newsletter.audiences.services.preferences import (
     NEWSLETTER_CONSENT_PURPOSE,
     NewsletterPreferences,
     get_newsletter_preferences,
 )
+from newsletter.audiences.services.saved_lists import NO_SAVED_LISTS, Removed, Selection
 from newsletter.issues.models import Newsletter
 
 REASON_SUBSCRIBED = "vous avez demandé à la recevoir"
 REASON_CONSENTED = "vous acceptez les newsletters du réseau"
 REASON_CRISIS_ALERT = "le réseau envoie cette alerte à tous ses contacts"
-REASON_WORKS_WITH_NETWORK = "vous travaillez avec le réseau"
 OPTED_OUT = "désinscription de cette newsletter"
 SHARED_EMAIL_OPTED_OUT = "désinscription demandée pour cette adresse"
 NOT_SUBSCRIBED = "pas d’abonnement à cette newsletter, réservée aux abonnés"
 UNCONFIRMED_IDENTITY_REASON = "identité ou exercice à confirmer, pour une newsletter non publique"
+READER_NOT_SUBSCRIBED = "abonnement du site qui ne porte pas sur cette newsletter"
+IN_EXCLUDED_LIST = "dans une liste exclue de cet envoi"
 NO_ADDRESS = "pas d’adresse e-mail"
 SUPPRESSION_KEY_MISSING = "adresse peut-être bloquée (vérification impossible : clé manquante)"
 INVALID_EMAIL = "adresse e-mail non valide"
@@ -112,9 +104,9 @@ def get_mailing_lists(newsletter: Newsletter) -> list[MailingList]:
     return [MailingList.SUBSCRIBERS]
 
 
-def get_default_lists(newsletter: Newsletter | None, segments: Collection[Segment]) -> list[MailingList]:
-    """Return all the mailing lists of a newsletter, or none if segments are targeted."""
-    return get_mailing_lists(newsletter) if newsletter and not segments else []
+def get_default_lists(newsletter: Newsletter | None, selection: Selection) -> list[MailingList]:
+    """Return all the mailing lists of a newsletter, or none if saved lists are targeted."""
+    return get_mailing_lists(newsletter) if newsletter and not selection.included else []
 
 
 def gets_public_page(
@@ -130,39 +122,63 @@ def gets_public_page(
 
 
 def get_recipients(
-    newsletter: Newsletter | None, *segments: Segment, lists: Collection[str] | None = None
+    newsletter: Newsletter | None,
+    selection: Selection = NO_SAVED_LISTS,
+    *,
+    lists: Collection[str] | None = None,
+    kinds: Collection[str] = tuple(KIND_LABELS),
 ) -> list[Recipient]:
-    """Return the candidates who are in any of the segments or mailing lists, excluded ones included.
+    """Return the candidates who are in any of the saved lists or mailing lists, excluded ones included.
 
-    It takes about a dozen queries, whatever the number of recipients.
+    Its number of queries does not depend on the number of recipients.
 
     Args:
-        newsletter: None selects everybody in the segments, whatever their preferences.
+        newsletter: None selects everybody in the saved lists, whatever their preferences.
         lists: Values of MailingList. None stands for get_default_lists().
+        kinds: The kinds of recipients that are kept of the mailing lists (keys of KIND_LABELS).
     """
-    return add_recipient_details(get_candidates(newsletter, *segments, lists=lists), *segments)
+    return _add_details(get_candidates(newsletter, selection, lists=lists, kinds=kinds), selection)
 
 
 def get_candidates(
-    newsletter: Newsletter | None, *segments: Segment, lists: Collection[str] | None = None
+    newsletter: Newsletter | None,
+    selection: Selection = NO_SAVED_LISTS,
+    *,
+    lists: Collection[str] | None = None,
+    kinds: Collection[str] = tuple(KIND_LABELS),
 ) -> list[Recipient]:
-    """Return the same list as get_recipients(), for counting: people lack their name and segment reason."""
-    if get_refusal(check_segments, segments):
-        return []
+    """Return the same list as get_recipients(), for counting: people lack their name and a list's reason."""
     if lists is None:
-        lists = get_default_lists(newsletter, segments)
+        lists = get_default_lists(newsletter, selection)
     preferences = (
         get_newsletter_preferences(newsletter)
         if newsletter
         else NewsletterPreferences({}, {}, owner_ids=Contact.objects.get_owner_ids())
     )
-    contacts = list(_get_contact_candidates(newsletter, segments, lists, preferences))
-    owner_ids = {
-        preferences.owner_ids[row.contact] for row in contacts if row.contact in preferences.owner_ids
-    }
-    people = _get_person_candidates(newsletter, segments, lists, preferences, owner_ids)
-    other_contacts = [row for row in contacts if row.contact not in preferences.owner_ids]
-    return exclude_unusable_emails([*people, *other_contacts])
+    contacts = []
+    owner_ids = set()
+    for contact in _get_contacts(newsletter, selection, lists):
+        owner_id = preferences.owner_ids.get(contact.pk)
+        kind = PEOPLE if owner_id else contact.kind
+        if not (contact.is_listed or kind in kinds):
+            continue
+        if not owner_id:
+            contacts.append(_build_contact_candidate(newsletter, contact, preferences))
+        elif not contact.is_mere_reader:
+            owner_ids.add(owner_id)
+    lists_of_people = lists if PEOPLE in kinds else ()
+    people = _get_person_candidates(newsletter, selection, lists_of_people, preferences, owner_ids)
+    removed = selection.find_removed()
+    return exclude_unusable_emails(_exclude_if_removed(row, removed) for row in (*people, *contacts))
+
+
+def _exclude_if_removed(recipient: Recipient, removed: Removed) -> Recipient:
+    is_removed = (
+        recipient.person in removed.person_ids
+        or recipient.contact in removed.contact_ids
+        or recipient.address in removed.addresses
+    )
+    return replace(recipient, exclusion_reason=IN_EXCLUDED_LIST) if is_removed else recipient
 
 
 def exclude_unusable_emails(recipients: Iterable[Recipient]) -> list[Recipient]:
@@ -192,12 +208,12 @@ def exclude_unusable_emails(recipients: Iterable[Recipient]) -> list[Recipient]:
     return candidates
 
 
-def add_recipient_details(candidates: Sequence[Recipient], *segments: Segment) -> list[Recipient]:
+def _add_details(candidates: Sequence[Recipient], selection: Selection) -> list[Recipient]:
     """Return the candidates with each person's name, workplace and reason for being selected."""
     people = _get_people_to_load([recipient.person for recipient in candidates if recipient.person])
     names = {person.pk: person.formal_name for person in people.only("title", "first_name", "last_name")}
     workplaces = _get_workplaces(people.values("pk"))
-    reasons = _get_segment_reasons(segments, people.values("pk"))
+    reasons = get_footer_reasons(selection)
     detailed = []
     for recipient in candidates:
         if not recipient.person:
@@ -223,15 +239,13 @@ def _get_people_to_load(person_ids: Collection[int]) -> QuerySet[Person]:
 
 def _get_person_candidates(
     newsletter: Newsletter | None,
-    segments: Sequence[Segment],
+    selection: Selection,
     lists: Collection[str],
     preferences: NewsletterPreferences,
     owner_ids: set[int],
 ) -> Iterator[Recipient]:
-    """Yield the people whom the mailing lists or the segments select, then those selected as contacts."""
-    chosen: Q | Combinable = build_segment_filter({"any": [segment.tree for segment in segments]})
-    if MailingList.NETWORK in lists:
-        chosen = build_segment_filter({"all": []})
+    """Yield the people whom the mailing lists or the saved lists select, then those selected as contacts."""
+    chosen: Q | Combinable = EVERYBODY if MailingList.NETWORK in lists else selection.people
     # Patients and relatives gave their address for one event: they are not contacts of the network.
     chosen &= ~Q(pk__in=Person.objects.general_public().values("pk"))
     if newsletter and MailingList.SUBSCRIBERS in lists:
@@ -243,7 +257,7 @@ def _get_person_candidates(
     person_ids = list(Person.objects.filter(chosen).values_list("pk", flat=True))
     person_ids += sorted(owner_ids.difference(person_ids))
     addresses = get_emails_by_person(_get_people_to_load(person_ids).values("pk"))
-    unconfirmed = _get_unconfirmed_ids(newsletter, segments, _get_people_to_load(person_ids)) - owner_ids
+    unconfirmed = _get_unconfirmed_ids(newsletter, selection, _get_people_to_load(person_ids)) - owner_ids
     for person_id in person_ids:
         is_subscribed = preferences.people.get(person_id)
         address = addresses.get(person_id, "")
@@ -275,7 +289,7 @@ def _get_subscriptions(newsletter: Newsletter) -> QuerySet[SubscriptionPreferenc
 
 
 def _get_unconfirmed_ids(
-    newsletter: Newsletter | None, segments: Sequence[Segment], people: QuerySet[Person]
+    newsletter: Newsletter | None, selection: Selection, people: QuerySet[Person]
 ) -> set[int]:
     """Return the IDs of the people whom a closed newsletter would reach only through self-declared data.
 
@@ -284,10 +298,8 @@ def _get_unconfirmed_ids(
     if newsletter is None or not newsletter.is_closed:
         return set()
     subscribed = Exists(_get_subscriptions(newsletter).filter(person=OuterRef("pk")))
-    unconfirmed_ids = people.exclude(to_confirm="").exclude(subscribed).values_list("pk", flat=True)
-    codes = {line["is"] for segment in segments for line in segment.lines} & STAFF_CONTROLLED_CRITERIA
-    facts = get_criteria_values(unconfirmed_ids, codes)
-    return {person_id for person_id in unconfirmed_ids if not _get_first_match(segments, facts[person_id])}
+    unconfirmed = people.exclude(to_confirm="").exclude(subscribed).exclude(selection.people_chosen_by_staff)
+    return set(unconfirmed.values_list("pk", flat=True))
 
 
 def _get_exclusion_reason(
@@ -326,90 +338,50 @@ def _get_workplaces(people: QuerySet) -> dict[int, str]:
     return dict(posts.values_list("person", "organisation__display_name"))
 
 
-def _get_segment_reasons(segments: Sequence[Segment], people: QuerySet) -> dict[int, str]:
-    """Return, by person ID, why the segments select each person, as worded in the footer."""
-    lines = [line for segment in segments for line in segment.lines]
-    value_labels = get_criteria_labels(lines)
-    facts = get_criteria_values(people, {line["is"] for line in lines})
-    return {
-        person: format_footer_reason(_get_first_match(segments, person_facts), value_labels)
-        for person, person_facts in facts.items()
-    }
+def _get_contacts(
+    newsletter: Newsletter | None, selection: Selection, lists: Collection[str]
+) -> QuerySet[Any]:
+    """Return the contacts of the saved lists, which are annotated `is_listed`, and of the mailing lists.
 
-
-def _get_first_match(
-    segments: Sequence[Segment], facts: Mapping[str, set[str]]
-) -> list[tuple[str, list[str]]]:
-    """Return the conditions that a person meets in the first segment that includes them."""
-    matching_lines = (segment.lines for segment in segments if matches_tree(segment.tree, facts))
-    return get_matching_conditions(next(matching_lines, []), facts)
-
-
-def format_footer_reason(
-    conditions: list[tuple[str, list[str]]], value_labels: Mapping[str, dict[str, str]]
-) -> str:
-    """Return the footer text that tells a person which (criterion, values) conditions selected them.
-
-    Tags and custom fields are the staff's own notes, so the footer does not quote them.
+    `is_mere_reader` marks a subscriber of the site who did not ask for this newsletter and whom staff never
+    tagged. Anybody can become one, and they gave their address for something else.
     """
-    conditions = [(code, values) for code, values in conditions if code in CRITERIA_BY_CODE]
-    return (
-        f"votre profil correspond à ses destinataires ({format_conditions(conditions, value_labels)})"
-        if conditions
-        else REASON_WORKS_WITH_NETWORK
+    chosen: Q | Combinable = selection.contacts
+    is_mere_reader: Q | Combinable = NOBODY
+    has_subscription = Exists(
+        SubscriptionPreference.objects.active_subscriptions().filter(contact=OuterRef("pk"))
     )
-
-
-def format_conditions(
-    conditions: list[tuple[str, list[str]]], value_labels: Mapping[str, dict[str, str]]
-) -> str:
-    """Format conditions as in « profession : infirmière ; département d’exercice : Gard »."""
-    criteria = get_criteria([code for code, _ in conditions])
-    return " ; ".join(
-        f"{criteria[code].label.lower()} : {', '.join(value_labels[code].get(key, key) for key in values)}"
-        for code, values in conditions
-    )
-
-
-def _build_contact_filter(segment: Segment) -> Q:
-    """Select the contacts of a segment's kinds and tags, except the people whom a « sauf » excludes."""
-    chosen = Q(kind__in=segment.contacts)
-    if tag_keys := [value for value in segment.contacts if value not in Contact.Kind.values]:
-        chosen |= Q(custom_values__has_any_keys=tag_keys)
-    exclusions = [line for line in segment.lines if line["join"] == EXCEPT]
-    if segment.contacts and exclusions:
-        excluded_people = Person.objects.filter(build_segment_filter({"any": exclusions}))
-        excluded = Contact.objects.with_owner().filter(owner_id__in=excluded_people.values("pk"))
-        chosen &= ~Q(pk__in=excluded.values("pk"))
-    return chosen
-
-
-def _get_contact_candidates(
-    newsletter: Newsletter | None,
-    segments: Sequence[Segment],
-    lists: Collection[str],
-    preferences: NewsletterPreferences,
-) -> Iterator[Recipient]:
-    chosen: Q | Combinable = MATCH_NOBODY
-    for segment in segments:
-        chosen |= _build_contact_filter(segment)
-    if newsletter and MailingList.SUBSCRIBERS in lists:
-        chosen |= Exists(_get_subscriptions(newsletter).filter(contact=OuterRef("pk")))
+    if newsletter:
+        has_asked: Q | Combinable = Exists(_get_subscriptions(newsletter).filter(contact=OuterRef("pk")))
+        if MailingList.SUBSCRIBERS in lists:
+            chosen |= has_asked
+        if newsletter.is_for_crises:
+            has_asked |= has_subscription
+        is_mere_reader = Q(kind=Contact.Kind.READER, custom_values={}) & ~Q(has_asked)
     if MailingList.NETWORK in lists:
         # A website subscriber who has no subscription left is no longer a contact of the network.
-        chosen |= ~Q(kind=Contact.Kind.READER) | Exists(
-            SubscriptionPreference.objects.active_subscriptions().filter(contact=OuterRef("pk"))
-        )
-    for contact in Contact.objects.filter(chosen):
-        is_subscribed = preferences.contacts.get(contact.pk)
-        given_reason = f"votre adresse a été donnée au réseau ({contact.source})"
-        email_opted_out = preferences.has_email_opted_out((None, contact.pk), contact.address)
-        yield Recipient(
-            contact.name,
-            contact.address,
-            contact.organisation,
-            contact=contact.pk,
-            kind=contact.kind,
-            reason=REASON_SUBSCRIBED if is_subscribed else given_reason,
-            exclusion_reason=_get_exclusion_reason(newsletter, is_subscribed, email_opted_out),
-        )
+        chosen |= ~Q(kind=Contact.Kind.READER) | has_subscription
+    return Contact.objects.filter(chosen).annotate(
+        is_listed=Case(When(selection.contacts, then=True), default=False),
+        is_mere_reader=Case(When(is_mere_reader, then=True), default=False),
+    )
+
+
+def _build_contact_candidate(
+    newsletter: Newsletter | None, contact: Any, preferences: NewsletterPreferences
+) -> Recipient:
+    is_subscribed = preferences.contacts.get(contact.pk)
+    given_reason = f"votre adresse a été donnée au réseau ({contact.source})"
+    email_opted_out = preferences.has_email_opted_out((None, contact.pk), contact.address)
+    exclusion_reason = _get_exclusion_reason(newsletter, is_subscribed, email_opted_out)
+    if contact.is_mere_reader and not exclusion_reason:
+        exclusion_reason = READER_NOT_SUBSCRIBED
+    return Recipient(
+        contact.name,
+        contact.address,
+        contact.organisation,
+        contact=contact.pk,
+        kind=contact.kind,
+        reason=REASON_SUBSCRIBED if is_subscribed else given_reason,
+        exclusion_reason=exclusion_reason,
+    )

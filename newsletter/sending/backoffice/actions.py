@@ -114,10 +114,12 @@ class ResolveUncertainDeliveriesView(CampaignActionView):
                 "Si vous le renvoyez, il partira à tous ses destinataires.",
             ]
         number = get_campaign_progress(self.object).counts.get(Delivery.State.UNCERTAIN, 0)
+        subject = "Des e-mails sont"
+        if self.object.is_readable_by(self.request.user):
+            subject = format_large_count(number, "e-mail est", "e-mails sont")
         return [
-            f"{format_large_count(number, 'e-mail est', 'e-mails sont')} "
-            "sans confirmation d’envoi : la connexion a été interrompue, ou le site a été restauré à "
-            "partir d’une sauvegarde.",
+            f"{subject} sans confirmation d’envoi : la connexion a été interrompue, ou le site a été "
+            "restauré à partir d’une sauvegarde.",
             "Si vous renvoyez un e-mail déjà reçu, beaucoup de messageries ne l’afficheront qu’une fois.",
         ]
 

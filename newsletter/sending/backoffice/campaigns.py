@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import cached_property
 
-from django.db.models import Count, QuerySet
+from django.db.models import Case, Count, QuerySet, When
 from django.shortcuts import get_object_or_404, render
 from django.urls import path, reverse
 from django.utils import timezone
@@ -15,6 +16,7 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.meetings.schedule import format_long_date
+from association.people.models import User
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, tone_by
 from cms.backoffice.mail.viewsets import EmailPreviewSection
 from cms.backoffice.views.base import PermissionCheckedMixin
@@ -39,6 +41,10 @@ from newsletter.sending.rules import describe_publication, get_next_office_time,
 from newsletter.sending.services.progress import CampaignProgress, get_campaign_progress
 
 MAX_LISTED_DELIVERIES = 50
+CONFIDENTIAL_MESSAGE = (
+    "Une liste de cet envoi porte sur des données que vos rôles ne permettent pas de lire : ses "
+    "destinataires et leur nombre ne sont pas affichés."
+)
 
 
 @dataclass
@@ -51,14 +57,13 @@ class ProgressSection:
     template_name = "newsletter/sending/backoffice/progress.html"
 
 
-def get_campaign_notices(campaign: Campaign) -> list[Notice]:
+def get_campaign_notices(campaign: Campaign, user: User) -> list[Notice]:
     """Return the message that says why a campaign is waiting, if it is."""
     if campaign.pause_reason:
-        message = (
-            f"{campaign.pause_reason} L’envoi a été suspendu automatiquement : vérifiez les erreurs "
-            "avant de le reprendre."
-        )
-        return [Notice(message)]
+        message = "L’envoi a été suspendu automatiquement : vérifiez les erreurs avant de le reprendre."
+        # Once e-mails have left, the reason counts them.
+        is_reason_shown = not campaign.released_at or campaign.is_readable_by(user)
+        return [Notice(f"{campaign.pause_reason} {message}" if is_reason_shown else message)]
     if campaign.state == Campaign.State.SENDING and (outage := describe_outage()):
         return [Notice(outage)]
     if campaign.is_in_first_batch:
@@ -87,11 +92,16 @@ def get_campaign_notices(campaign: Campaign) -> list[Notice]:
 
 
 class CampaignInspectView(RecordInspectView):
+    @cached_property
+    def is_readable(self) -> bool:
+        return self.object.is_readable_by(self.request.user)
+
     def get_summary(self):
         return self.object.get_state_display()
 
     def get_notices(self):
-        return get_campaign_notices(self.object)
+        notices = get_campaign_notices(self.object, self.request.user)
+        return notices if self.is_readable else [*notices, Notice(CONFIDENTIAL_MESSAGE, "info")]
 
     @property
     def header_buttons(self):
@@ -99,6 +109,12 @@ class CampaignInspectView(RecordInspectView):
 
     def get_sections(self):
         campaign = self.object
+        summary = self.build_fields_section(
+            "Envoi", ["issue", ("Cible", "audience"), "subject", "preheader", "approved_by", "approved_at"]
+        )
+        preview = EmailPreviewSection(reverse("campaign:preview", args=[campaign.pk]))
+        if not self.is_readable:
+            return [summary, preview]
         current_progress = get_campaign_progress(self.object)
         rows = [
             (state.label, format_thousands(current_progress.counts[state]))
@@ -110,12 +126,9 @@ class CampaignInspectView(RecordInspectView):
         )
         return [
             *progress_sections,
-            self.build_fields_section(
-                "Envoi",
-                ["issue", ("Cible", "audience"), "subject", "preheader", "approved_by", "approved_at"],
-            ),
+            summary,
             FieldsSection("Destinataires", rows or [("Liste", "Établie au départ de l’envoi")]),
-            EmailPreviewSection(reverse("campaign:preview", args=[campaign.pk])),
+            preview,
             *self.get_delivery_sections(Delivery.State.UNCERTAIN, "À vérifier", "reply"),
             *self.get_delivery_sections(Delivery.State.REJECTED, "Refusés par les serveurs", "reply"),
             *self.get_bounce_sections(),
@@ -163,7 +176,7 @@ class CampaignInspectView(RecordInspectView):
 
     @property
     def header_more_buttons(self):
-        if not self.object.candidate_count:
+        if not (self.object.candidate_count and self.is_readable):
             return super().header_more_buttons
         url = reverse("campaign:recipients", args=[self.object.pk])
         return [
@@ -201,7 +214,7 @@ class RecipientsExportView(PermissionCheckedMixin, View):
     permission_required = "view"
 
     def get(self, request, pk):
-        campaign = get_object_or_404(Campaign.objects.defer("html", "text"), pk=pk)
+        campaign = get_object_or_404(Campaign.objects.readable_by(request.user).defer("html", "text"), pk=pk)
         headings = [
             "Nom", "Adresse", "Organisation", "Statut", "Motif", "Réponse du serveur", "Date", "Rebond",
         ]  # fmt: skip
@@ -225,7 +238,7 @@ class CampaignProgressView(PermissionCheckedMixin, View):
     permission_required = "view"
 
     def get(self, request, pk):
-        campaign = get_object_or_404(Campaign.objects.defer("html", "text"), pk=pk)
+        campaign = get_object_or_404(Campaign.objects.readable_by(request.user).defer("html", "text"), pk=pk)
         section = ProgressSection(campaign, get_campaign_progress(campaign))
         response = render(request, section.template_name, {"section": section})
         if campaign.state != Campaign.State.SENDING:
@@ -270,13 +283,15 @@ class CampaignViewSet(RecordViewSet):
         ("Objet", "subject"),
         ("Cible", "audience"),
         ("Statut", "get_state_display"),
-        ("Personnes ciblées", "candidate_count"),
+        ("Personnes ciblées", "readable_count"),
         ("Approuvé le", "approved_at"),
         ("Terminé le", "ended_at"),
     ]
 
     def get_queryset(self, request):
-        return super().get_queryset(request).defer("html", "text").prefetch_related("segments")
+        readable = Campaign.objects.readable_by(request.user).values("pk")
+        rows = super().get_queryset(request).defer("html", "text").prefetch_related("saved_lists")
+        return rows.annotate(readable_count=Case(When(pk__in=readable, then="candidate_count")))
 
     def get_urlpatterns(self):
         return [

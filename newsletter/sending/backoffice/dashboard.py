@@ -35,6 +35,7 @@ def campaigns_needing_attention(user: User) -> dashboard.DashboardPanel:
 def refusing_domains(user: User) -> dashboard.DashboardPanel:
     """List the domains whose servers recently refused the sender or the message, in a mailing's bounces."""
     bounces = Bounce.objects.filter(kind=Bounce.Kind.POLICY, at__gte=timezone.now() - POLICY_BOUNCE_PERIOD)
+    bounces = bounces.filter(delivery__campaign__in=Campaign.objects.readable_by(user))
     domains = (
         bounces.values_list("delivery__domain")
         .annotate(total=Count("pk"), campaign=Max("delivery__campaign"))

@@ -16,33 +16,42 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.urls import path, reverse
 from django.utils import timezone
+from django.utils.html import format_html
 from wagtail import hooks
 from wagtail.admin import messages
 from wagtail.admin.action_menu import PublishMenuItem, SubmitForModerationMenuItem
 from wagtail.models import Page
 
+from association.people.models import User
 from cms.backoffice.fields import DateTimeField
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
+from cms.backoffice.models import SavedList
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_large_count, format_thousands, french_date
 from cms.mail.transports import is_sending_disabled
-from newsletter.audiences.criteria import check_segments
-from newsletter.audiences.models import MailingList, Segment
+from newsletter.audiences.backoffice.list_picker import (
+    SavedListsField,
+    build_exclusion_field,
+    describe_representatives,
+    format_creation_help,
+)
+from newsletter.audiences.models import MailingList
 from newsletter.audiences.services.recipients import (
     describe_kinds,
     get_candidates,
     get_mailing_lists,
     gets_public_page,
 )
+from newsletter.audiences.services.saved_lists import select_lists
 from newsletter.issues.backoffice import IssueActionView, get_issue_edit_url
 from newsletter.issues.editor_actions import SEND_PERMISSION
 from newsletter.issues.models import SCHEDULED_ISSUE_MESSAGE, IssuePage, Newsletter
 from newsletter.issues.preflight import run_preflight_checks
 from newsletter.sending.models import Campaign
-from newsletter.sending.rules import MIN_SIZE_FOR_FIRST_BATCH, describe_publication
+from newsletter.sending.rules import MIN_SIZE_FOR_FIRST_BATCH, describe_audience, describe_publication
 from newsletter.sending.services.campaign_actions import send_issue
 from newsletter.sending.services.past_campaigns import count_previous_recipients
-from newsletter.sending.services.preparing import exclude_previous_recipients
+from newsletter.sending.services.preparing import check_resending_allowed, exclude_previous_recipients
 from newsletter.sending.services.preview_emails import send_test_issue
 
 #: A test e-mail is meant for a few colleagues.
@@ -53,16 +62,6 @@ NO_MAIL_SERVER_MESSAGE = "Aucun serveur d’e-mail n’est configuré : personn
 class SendingForm(forms.Form):
     """Form for the audience and the time of a campaign."""
 
-    recipients = forms.MultipleChoiceField(
-        label="Destinataires",
-        widget=forms.CheckboxSelectMultiple,
-        help_text="Les cases s’additionnent : pour n’écrire qu’à un segment, décochez les autres. "
-        "Personne ne reçoit deux e-mails.",
-        error_messages={
-            "required": "Cochez au moins une case dans « Destinataires ».",
-            "invalid_choice": "Les destinataires proposés ont changé : vérifiez les cases cochées.",
-        },
-    )
     scheduled_at = DateTimeField(
         label="Date d’envoi",
         required=False,
@@ -70,20 +69,40 @@ class SendingForm(forms.Form):
         help_text="Laissez vide pour envoyer maintenant.",
     )
 
-    def __init__(self, *args: Any, newsletter: Newsletter, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, newsletter: Newsletter, user: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.lists = get_mailing_lists(newsletter)
-        self.segments = list(Segment.objects.all())
-        self.fields["recipients"].choices = [
-            *((mailing_list.value, mailing_list.label) for mailing_list in self.lists),
-            *((segment.pk, segment.name) for segment in self.segments),
-        ]
+        self.recipients_field = SavedListsField(
+            user=user,
+            ticked=self.get_ticked("recipients"),
+            first_choices=[(mailing_list.value, mailing_list.label) for mailing_list in self.lists],
+            label="Destinataires",
+            help_text=format_html(
+                "Les cases s’additionnent : pour n’écrire qu’à une liste, décochez les autres. "
+                "Personne ne reçoit deux e-mails. {}",
+                format_creation_help(user),
+            ),
+            error_messages={
+                "required": "Cochez au moins une case dans « Destinataires ».",
+                "invalid_choice": "Les destinataires proposés ont changé : vérifiez les cases cochées.",
+            },
+        )
+        self.excluded_field = build_exclusion_field(user, self.get_ticked("excluded"))
+        self.fields |= {"recipients": self.recipients_field, "excluded": self.excluded_field}
+
+    def get_ticked(self, name: str) -> list[object]:
+        if self.is_bound:
+            return forms.CheckboxSelectMultiple().value_from_datadict(self.data, self.files, name) or []
+        return self.initial.get(name, [])
 
     def get_chosen_lists(self) -> list[MailingList]:
         return [value for value in self.lists if value in self.cleaned_data["recipients"]]
 
-    def get_chosen_segments(self) -> list[Segment]:
-        return [segment for segment in self.segments if str(segment.pk) in self.cleaned_data["recipients"]]
+    def get_saved_lists(self) -> list[SavedList]:
+        return self.recipients_field.get_lists(self.cleaned_data["recipients"])
+
+    def get_excluded_lists(self) -> list[SavedList]:
+        return self.excluded_field.get_lists(self.cleaned_data["excluded"])
 
     def clean_scheduled_at(self):
         scheduled_at = self.cleaned_data["scheduled_at"]
@@ -141,7 +160,7 @@ def handle_sending_buttons(request: HttpRequest, page: Page) -> HttpResponse | N
     if button == "test":
         form = TestRecipientsForm(request.POST)
     else:
-        form = SendingForm(request.POST, newsletter=page.newsletter)
+        form = SendingForm(request.POST, newsletter=page.newsletter, user=request.user)
     query = _encode_choices(request.POST)
     if not form.is_valid():
         messages.error(request, " ".join(error for errors in form.errors.values() for error in errors))
@@ -161,9 +180,8 @@ def handle_sending_buttons(request: HttpRequest, page: Page) -> HttpResponse | N
 
 def _encode_choices(data: QueryDict) -> str:
     """Return the audience and the time as a query string, which carries them from one screen to the next."""
-    return urlencode(
-        {"recipients": data.getlist("recipients"), "scheduled_at": data.get("scheduled_at", "")}, doseq=True
-    )
+    lists = {name: data.getlist(name) for name in ("recipients", "excluded")}
+    return urlencode(lists | {"scheduled_at": data.get("scheduled_at", "")}, doseq=True)
 
 
 class SendIssueView(IssueActionView):
@@ -188,7 +206,7 @@ class SendIssueView(IssueActionView):
         return self.issue.get_latest_revision_as_object()
 
     def get_form_kwargs(self):
-        return {"data": self.request.GET, "newsletter": self.draft.newsletter}
+        return {"data": self.request.GET, "newsletter": self.draft.newsletter, "user": self.request.user}
 
     def get_back_url(self):
         return f"{super().get_back_url()}?{_encode_choices(self.request.GET)}#envoi"
@@ -215,13 +233,16 @@ class SendIssueView(IssueActionView):
         if not form.is_valid():
             return [error for errors in form.errors.values() for error in errors]
         draft = self.draft
-        segments = form.get_chosen_segments()
+        user = self.request.user
+        saved_lists = form.get_saved_lists()
+        excluded_lists = form.get_excluded_lists()
         lists = form.get_chosen_lists()
         scheduled_at = form.cleaned_data["scheduled_at"]
-        names = [*(mailing_list.label for mailing_list in lists), *map(str, segments)]
+        names = [*(mailing_list.label for mailing_list in lists), *map(str, saved_lists)]
         try:
-            check_segments(segments)
-            selected = get_candidates(draft.newsletter, *segments, lists=lists)
+            check_resending_allowed(draft, user)
+            selection = select_lists(saved_lists, excluded_lists, user=user)
+            selected = get_candidates(draft.newsletter, selection, lists=lists)
             candidates = exclude_previous_recipients(draft, selected)
         except BusinessRuleError as error:
             return [str(error)]
@@ -231,11 +252,12 @@ class SendIssueView(IssueActionView):
         sentences = [
             f"{format_large_count(kinds.total(), 'personne recevra', 'personnes recevront')} "
             f"« {draft.subject or draft.title} » {when}.",
-            f"Cible : {', '.join(names)}.",
+            f"Cible : {describe_audience(names, list(map(str, excluded_lists)))}.",
+            *describe_representatives(selection),
             describe_kinds(kinds),
             *(f"Exclus, {reason} : {format_thousands(count)}." for reason, count in exclusions.most_common()),
         ]
-        if previous := count_previous_recipients(draft, segments, lists):
+        if previous := count_previous_recipients(draft, lists, saved_lists, excluded_lists, user=user):
             people = format_large_count(previous, "personne", "personnes")
             sentences.append(f"Le numéro précédent a été envoyé à {people}.")
         if kinds.total() >= MIN_SIZE_FOR_FIRST_BATCH:
@@ -266,7 +288,8 @@ class SendIssueView(IssueActionView):
     def perform(self, data):
         send_issue(
             issue=self.issue,
-            segments=self.form.get_chosen_segments(),
+            saved_lists=self.form.get_saved_lists(),
+            excluded_lists=self.form.get_excluded_lists(),
             lists=self.form.get_chosen_lists(),
             scheduled_at=data["scheduled_at"],
             user=self.request.user,

@@ -50,7 +50,9 @@ class ResultsReport(PermissionCheckedMixin, TopLevelPageMixin, TemplateView):
 
     def rows(self, limit: int | None = None) -> list[tuple[Campaign, CampaignResults]]:
         """Return the started campaigns with their results, newest first."""
-        campaigns = Campaign.objects.started().select_related("issue__newsletter")
+        campaigns = (
+            Campaign.objects.started().readable_by(self.request.user).select_related("issue__newsletter")
+        )
         if self.newsletter:
             campaigns = campaigns.filter(issue__newsletter=self.newsletter)
         campaigns = list(campaigns.defer("html", "text").order_by("-approved_at", "-pk")[:limit])

@@ -29,7 +29,7 @@ from newsletter.sending.tracked_links import store_links
 
 if TYPE_CHECKING:
     from association.people.models import User
-    from newsletter.audiences.models import Segment
+    from cms.backoffice.models import SavedList
 
 
 logger = logging.getLogger(__name__)
@@ -42,7 +42,8 @@ PRIVATE_FILES_LIFETIME = timedelta(days=3650)
 def send_issue(
     *,
     issue: IssuePage,
-    segments: Collection[Segment] = (),
+    saved_lists: Collection[SavedList] = (),
+    excluded_lists: Collection[SavedList] = (),
     lists: Collection[str] | None = None,
     scheduled_at: datetime | None = None,
     user: User | None = None,
@@ -58,7 +59,9 @@ def send_issue(
     for earlier in issue.campaigns.select_for_update(of=("self",)).filter(state=Campaign.State.SCHEDULED):
         apply_campaign_action(campaign=earlier, action=CampaignAction.CANCEL, user=user)
     draft = issue.get_latest_revision_as_object()
-    campaign = prepare_campaign(issue=draft, segments=segments, lists=lists, user=user)
+    campaign = prepare_campaign(
+        issue=draft, saved_lists=saved_lists, excluded_lists=excluded_lists, lists=lists, user=user
+    )
     action = CampaignAction.SCHEDULE if scheduled_at else CampaignAction.APPROVE
     return apply_campaign_action(campaign=campaign, action=action, scheduled_at=scheduled_at, user=user)
 
@@ -131,6 +134,10 @@ def _check_not_withdrawn(campaign: Campaign, issue: IssuePage) -> None:
 
 def check_action_allowed(campaign: Campaign, action: CampaignAction) -> None:
     """Raise BusinessRuleError if the state of a campaign does not allow an action."""
+    # A restore undid its start. It cannot be settled if its lists can no longer be read.
+    is_start_undone = campaign.state == Campaign.State.SETTLING and not campaign.released_at
+    if is_start_undone and action == CampaignAction.CANCEL:
+        return
     if not is_action_allowed(campaign.state, action):
         raise BusinessRuleError(f"Cet envoi est maintenant « {campaign.get_state_display().lower()} ».")
 

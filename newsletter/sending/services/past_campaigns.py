@@ -13,7 +13,8 @@ from django.db.models import Count, Q
 from newsletter.sending.models import Campaign, Delivery
 
 if TYPE_CHECKING:
-    from newsletter.audiences.models import Segment
+    from association.people.models import User
+    from cms.backoffice.models import SavedList
     from newsletter.issues.models import IssuePage, Newsletter
 
 
@@ -35,11 +36,10 @@ def get_latest_campaign_per_audience(
     recent = Campaign.objects.started().filter(issue__newsletter=newsletter).order_by("-approved_at", "-pk")
     if before:
         recent = recent.exclude(issue=before.pk)
-    by_audience: dict[str, Campaign] = {}
-    for campaign in (
-        recent.select_related("issue").prefetch_related("segments").defer("html", "text")[:MAX_PAST_CAMPAIGNS]
-    ):
-        by_audience.setdefault(campaign.audience, campaign)
+    by_audience: dict[frozenset[object], Campaign] = {}
+    recent = recent.select_related("issue").prefetch_related("saved_lists").defer("html", "text")
+    for campaign in recent[:MAX_PAST_CAMPAIGNS]:
+        by_audience.setdefault(campaign.audience_key, campaign)
     return sorted(by_audience.values(), key=lambda campaign: -campaign.candidate_count)
 
 
@@ -58,15 +58,28 @@ def get_issue_ids_received_by_audience(campaign: Campaign) -> set[int]:
     return {campaign.issue_id} | {issue for issue, number in counts if 2 * number >= len(sample)}
 
 
-def count_issue_recipients(issue: IssuePage | int) -> int:
-    """Count the distinct addresses that received an issue, over all its campaigns."""
-    deliveries = Delivery.objects.filter(campaign__issue=issue, state__in=SENT_STATES)
+def count_issue_recipients(issue: IssuePage | int, user: User) -> int:
+    """Count the distinct addresses that received an issue, over the campaigns that a user may read."""
+    campaigns = Campaign.objects.readable_by(user).filter(issue=issue)
+    deliveries = Delivery.objects.filter(campaign__in=campaigns, state__in=SENT_STATES)
     return deliveries.order_by().values("address_hash").distinct().count()
 
 
-def count_previous_recipients(issue: IssuePage, segments: Iterable[Segment], lists: Iterable[str]) -> int:
+def count_previous_recipients(
+    issue: IssuePage,
+    lists: Iterable[str],
+    saved_lists: Iterable[SavedList] = (),
+    excluded_lists: Iterable[SavedList] = (),
+    *,
+    user: User,
+) -> int:
     """Count the recipients of the previous issue sent to the same audience, or return 0 if there is none."""
+    audience_key = {
+        *lists,
+        *((saved_list.pk, False) for saved_list in saved_lists),
+        *((saved_list.pk, True) for saved_list in excluded_lists),
+    }
     for previous in get_latest_campaign_per_audience(issue.newsletter, issue):
-        if set(previous.segments.all()) == set(segments) and set(previous.lists) == set(lists):
-            return count_issue_recipients(previous.issue_id)
+        if previous.audience_key == audience_key:
+            return count_issue_recipients(previous.issue_id, user)
     return 0

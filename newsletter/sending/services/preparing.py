@@ -11,13 +11,13 @@ from django.db import IntegrityError, transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from cms.backoffice.models import SavedList
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.french import spell_out_greeting
 from cms.mail.bounce_reports import UNDELIVERED_KINDS
 from cms.privacy.erasure_lock import wait_for_erasures
-from newsletter.audiences.criteria import check_segments
-from newsletter.audiences.models import Segment, address_hash
+from newsletter.audiences.models import address_hash
 from newsletter.audiences.services.recipients import (
     KIND_LABELS,
     Recipient,
@@ -25,10 +25,11 @@ from newsletter.audiences.services.recipients import (
     get_recipients,
     gets_public_page,
 )
+from newsletter.audiences.services.saved_lists import Selection, is_confidential, select_lists
 from newsletter.audiences.services.suppression_list import check_suppression_key
 from newsletter.issues.email import EmailContent, render_issue_email
 from newsletter.issues.preflight import run_preflight_checks
-from newsletter.sending.models import Campaign, Delivery
+from newsletter.sending.models import Campaign, CampaignList, CampaignQuerySet, Delivery
 from newsletter.sending.rules import select_first_batch
 
 if TYPE_CHECKING:
@@ -51,6 +52,7 @@ CONSENT_HINT = (
     "non abonnés, comme la presse, choisissez « Les professionnels concernés » dans la fiche de la "
     "newsletter."
 )
+DELETED_LIST_MESSAGE = "La liste « {name} » a été supprimée : refaites l’envoi avec d’autres destinataires."
 ALL_RECEIVED_MESSAGE = "Ces personnes ont déjà reçu ce numéro : choisissez d’autres destinataires."
 
 
@@ -58,7 +60,8 @@ ALL_RECEIVED_MESSAGE = "Ces personnes ont déjà reçu ce numéro : choisissez 
 def prepare_campaign(
     *,
     issue: IssuePage,
-    segments: Collection[Segment] = (),
+    saved_lists: Collection[SavedList] = (),
+    excluded_lists: Collection[SavedList] = (),
     lists: Collection[str] | None = None,
     kinds: Collection[str] = tuple(KIND_LABELS),
     user: User | None = None,
@@ -69,11 +72,12 @@ def prepare_campaign(
 
     Args:
         lists: Values of MailingList. None stands for get_default_lists().
-        kinds: The kinds of recipients to keep (keys of KIND_LABELS).
+        kinds: The kinds of recipients to keep of the mailing lists (keys of KIND_LABELS).
+        user: The sender, with whose rights the saved lists are read.
 
     Raises:
         BusinessRuleError: The issue fails a preflight check or has an unfinished campaign;
-            the suppression key is missing; a segment names a deleted value; or nobody would receive it.
+            the suppression key is missing; a saved list cannot be read; or nobody would receive it.
     """
     wait_for_erasures()
     # The lock keeps anybody from stopping or starting a campaign of this issue in the meantime.
@@ -81,18 +85,61 @@ def prepare_campaign(
     now = timezone.now()
     content = render_checked_email(issue, now)
     check_suppression_key()
-    check_segments(segments)
+    check_resending_allowed(issue, user)
+    selection = select_lists(_lock_lists(saved_lists), _lock_lists(excluded_lists), user=user)
     if lists is None:
-        lists = get_default_lists(issue.newsletter, segments)
-    recipients = get_recipients(issue.newsletter, *segments, lists=lists)
-    selected = [recipient for recipient in recipients if recipient.kind in kinds]
-    candidates = exclude_previous_recipients(issue, selected)
+        lists = get_default_lists(issue.newsletter, selection)
+    recipients = get_recipients(issue.newsletter, selection, lists=lists, kinds=kinds)
+    candidates = exclude_previous_recipients(issue, recipients)
     is_public = gets_public_page(issue.newsletter, lists, kinds)
     campaign = _create_campaign(issue, content, lists, now, is_public=is_public)
-    campaign.segments.set(segments)
+    _record_lists(campaign, selection, user)
     _queue_recipients(campaign, candidates)
     audit.record(campaign, "sending.prepare", user=user, data={"candidates": len(candidates)})
     return campaign
+
+
+def check_resending_allowed(issue: IssuePage, user: User | None) -> None:
+    """Raise BusinessRuleError if « déjà reçu » would tell a user who is in a list that they may not read."""
+    earlier = _get_confidential_campaigns(issue)
+    if user and earlier.exclude(pk__in=earlier.readable_by(user).values("pk")).exists():
+        raise BusinessRuleError(
+            "Ce numéro est déjà parti à une liste que vos rôles ne permettent pas de lire. Demandez ce "
+            "nouvel envoi à la personne qui a fait le premier, ou copiez le numéro."
+        )
+
+
+def _get_confidential_campaigns(issue: IssuePage) -> CampaignQuerySet:
+    return Campaign.objects.filter(issue=issue.pk, is_confidential=True).exclude(released_at=None)
+
+
+def _lock_lists(saved_lists: Collection[SavedList]) -> list[SavedList]:
+    """Return the lists as they are now. Nobody deletes or changes one until its campaign is stored."""
+    keys = [saved_list.pk for saved_list in saved_lists]
+    current = SavedList.objects.select_for_update().order_by("pk").in_bulk(keys)
+    for saved_list in saved_lists:
+        if saved_list.pk not in current:
+            raise BusinessRuleError(DELETED_LIST_MESSAGE.format(name=saved_list))
+    return [current[key] for key in keys]
+
+
+def _record_lists(campaign: Campaign, selection: Selection, user: User | None) -> None:
+    """Store the lists of a campaign under their present names, and whether it is confidential."""
+    if not campaign.released_at:
+        campaign.saved_lists.all().delete()
+        CampaignList.objects.bulk_create(
+            CampaignList(
+                campaign=campaign,
+                saved_list=members.saved_list,
+                name=members.saved_list.name,
+                is_excluded=is_excluded,
+            )
+            for is_excluded, opened in ((False, selection.included), (True, selection.excluded))
+            for members in opened
+        )
+    if _get_confidential_campaigns(campaign.issue).exists() or is_confidential(selection, user):
+        campaign.is_confidential = True
+        campaign.save(update_fields=["is_confidential"])
 
 
 @transaction.atomic
@@ -100,7 +147,7 @@ def select_recipients(campaign: Campaign) -> None:
     """Give a locked campaign that is about to leave the recipients of this moment.
 
     Raises:
-        BusinessRuleError: The suppression key is missing, a segment names a deleted value, or nobody would
+        BusinessRuleError: The suppression key is missing, a saved list cannot be read, or nobody would
             receive the issue.
     """
     now = timezone.now()
@@ -118,7 +165,7 @@ def reselect_waiting_recipients(campaign: Campaign) -> None:
     """Select again those whom a locked, paused campaign has not reached yet. Nobody joins its audience.
 
     Raises:
-        BusinessRuleError: The suppression key is missing, or a segment names a deleted value.
+        BusinessRuleError: The suppression key is missing, or a saved list cannot be read.
     """
     recipients = mark_previous_recipients(campaign.issue, _get_current_recipients(campaign))
     waiting = campaign.deliveries.filter(state__in=(State.QUEUED, State.EXCLUDED))
@@ -155,11 +202,18 @@ def _get_identities(deliveries: QuerySet[Delivery]) -> set[Identity]:
 
 
 def _get_current_recipients(campaign: Campaign) -> list[Recipient]:
+    """Read the lists again, with the rights that the sender has now."""
     wait_for_erasures()
-    segments = list(campaign.segments.all())
     check_suppression_key()
-    check_segments(segments)
-    return get_recipients(campaign.issue.newsletter, *segments, lists=campaign.lists)
+    included: list[SavedList] = []
+    excluded: list[SavedList] = []
+    for row in campaign.saved_lists.select_related("saved_list"):
+        if row.saved_list is None:
+            raise BusinessRuleError(DELETED_LIST_MESSAGE.format(name=row.name))
+        (excluded if row.is_excluded else included).append(row.saved_list)
+    selection = select_lists(included, excluded, user=campaign.approved_by)
+    _record_lists(campaign, selection, campaign.approved_by)
+    return get_recipients(campaign.issue.newsletter, selection, lists=campaign.lists)
 
 
 def _queue_recipients(campaign: Campaign, candidates: Sequence[Recipient]) -> None:

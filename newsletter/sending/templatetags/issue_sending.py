@@ -1,6 +1,7 @@
 """Template tags for the two panels of the issue editor that show its sending."""
 
 from collections import Counter
+from typing import Any
 
 from django import template
 from django.utils.html import format_html
@@ -8,6 +9,7 @@ from django.utils.html import format_html
 from cms.backoffice.views.base import AuthenticatedRequest
 from cms.backoffice.views.inspection import TableSection, get_transition_buttons
 from cms.core.french import agree, format_thousands
+from newsletter.audiences.backoffice.list_picker import DELETED_KEY
 from newsletter.audiences.services.recipients import get_mailing_lists
 from newsletter.issues.models import IssuePage
 from newsletter.issues.preflight import run_preflight_checks
@@ -34,19 +36,32 @@ def _get_unfinished_campaign(issue: IssuePage) -> Campaign | None:
     return Campaign.objects.filter(issue=issue.pk).exclude(state__in=Campaign.State.final()).first()
 
 
+def _get_audience_choices(campaign: Campaign) -> dict[str, Any]:
+    choices = {"recipients": list(campaign.lists), "excluded": []}
+    for row in campaign.saved_lists.all():
+        choices["excluded" if row.is_excluded else "recipients"].append(row.saved_list_id or DELETED_KEY)
+    return choices
+
+
 @register.inclusion_tag("newsletter/sending/backoffice/issue_status.html")
 def issue_status(issue: IssuePage, request: AuthenticatedRequest) -> dict:
     """Show the campaign in progress with its actions, then the totals of all the campaigns of an issue."""
-    context = {"can_view_reports": request.user.has_perm("sending.view_campaign")}
+    user = request.user
+    context: dict = {"can_view_reports": user.has_perm("sending.view_campaign")}
     if current := _get_unfinished_campaign(issue):
         context |= {
             "current": current,
-            "notices": get_campaign_notices(current),
-            "actions": get_transition_buttons(campaigns, current, request.user),
-            "progress": ProgressSection(current, get_campaign_progress(current)),
+            "notices": get_campaign_notices(current, user),
+            "actions": get_transition_buttons(campaigns, current, user),
         }
+        if current.is_readable_by(user):
+            context["progress"] = ProgressSection(current, get_campaign_progress(current))
     released = Campaign.objects.filter(issue=issue.pk).exclude(released_at=None).defer("html", "text")
-    sent = list(released.select_related("issue").prefetch_related("segments"))
+    context["sent"] = list(released.prefetch_related("saved_lists"))
+    if not context["sent"]:
+        return context
+    sent = list(released.readable_by(user).select_related("issue"))
+    context["has_hidden_results"] = len(sent) < len(context["sent"])
     if not sent:
         return context
     results = get_campaign_results(sent).values()
@@ -61,7 +76,6 @@ def issue_status(issue: IssuePage, request: AuthenticatedRequest) -> dict:
         for url, number in clicks.most_common()
     ]
     return context | {
-        "sent": sent,
         "totals": [(agree(total, *RESULT_LABELS[name]), total) for name, total in totals.items()],
         "scanner_clicks": sum(result.scanner_clicks for result in results),
         "clicks": TableSection("Clics par lien", ["Lien", "Clics"], rows),
@@ -78,22 +92,17 @@ def issue_sending(issue: IssuePage, request: AuthenticatedRequest) -> dict:
     newsletter = draft.newsletter
     current = _get_unfinished_campaign(issue)
     choices = request.POST or request.GET
+    initial: dict[str, Any]
     if "scheduled_at" in choices:
-        recipients = choices.getlist("recipients")
-        scheduled_at = choices["scheduled_at"]
+        initial = {name: choices.getlist(name) for name in ("recipients", "excluded")}
+        initial["scheduled_at"] = choices["scheduled_at"]
     elif draft.sending_choices and not current:
-        recipients = draft.sending_choices["recipients"]
-        scheduled_at = draft.sending_choices["scheduled_at"]
+        initial = draft.sending_choices
+    elif usual := current or next(iter(get_latest_campaign_per_audience(newsletter)), None):
+        initial = _get_audience_choices(usual) | {"scheduled_at": current.scheduled_at if current else None}
     else:
-        usual = current or next(iter(get_latest_campaign_per_audience(newsletter)), None)
-        if usual:
-            recipients = [*usual.lists, *(segment.pk for segment in usual.segments.all())]
-        else:
-            recipients = get_mailing_lists(newsletter)
-        scheduled_at = current.scheduled_at if current else None
-    form = SendingForm(
-        initial={"recipients": recipients, "scheduled_at": scheduled_at}, newsletter=newsletter
-    )
+        initial = {"recipients": get_mailing_lists(newsletter)}
+    form = SendingForm(initial=initial, newsletter=newsletter, user=request.user)
     return {
         "problems": run_preflight_checks(draft),
         "test_form": TestRecipientsForm(

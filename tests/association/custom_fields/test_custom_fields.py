@@ -1,4 +1,4 @@
-"""Custom fields and tags: definitions, forms, lists, imports, segments, merges and personal data."""
+"""Custom fields and tags: definitions, forms, lists, imports, merges and personal data."""
 
 from types import SimpleNamespace
 
@@ -29,9 +29,7 @@ from cms.core.models import AuditEntry
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
 from cms.imports.undo import undo
-from newsletter.audiences.criteria import build_segment_filter, get_criteria_labels, get_criteria_values
 from newsletter.audiences.models import Contact
-from newsletter.audiences.services.recipients import format_conditions, format_footer_reason
 from tests import factories
 from tests.cms.imports.helpers import upload
 from tests.shared_fixtures import shared_fixture
@@ -192,27 +190,6 @@ def test_import_creates_updates_and_restores_values(name, model, cells):
     assert (described["GHT"], described["Étiquettes"], "Lits" in described) == ("Sud", "Pilote", False)
     undo(batch=batch, user=None)
     assert model.objects.get().custom_values == keys.values
-
-
-def test_segments_select_by_person_and_workplace(keys, hospital):
-    own = create_fields(Person)
-    tagged = factories.create_person(custom_values=own.values)
-    worker = factories.create_person()
-    factories.create_affiliation(worker, factories.OrganisationFactory(kind="site", parent=hospital))
-    for code, value, person in [
-        ("person_tag", own.tag, tagged),
-        (own.text, "Hélène Roux", tagged),
-        ("organisation_tag", keys.tag, worker),
-        (keys.choice, "N", worker),
-        (keys.number, "120.5", worker),
-    ]:
-        line = {"is": code, "of": [value]}
-        assert list(Person.objects.filter(build_segment_filter(line))) == [person], code
-        assert get_criteria_values(Person.objects.values("pk"), [code]) == {person.pk: {code: {value}}}
-        labels = get_criteria_labels([line])
-        assert labels[code][value] in DESCRIPTION.values()
-        assert labels[code][value] in format_conditions([(code, [value])], labels)
-        assert labels[code][value] not in format_footer_reason([(code, [value])], labels)
 
 
 def test_merge_combines_values_and_can_be_undone(keys, hospital):

@@ -7,9 +7,11 @@ from association.custom_fields.models import CustomField
 from association.organisations.models import Organisation
 from association.people.models import Person
 from cms.core.errors import BusinessRuleError
-from newsletter.audiences.models import Segment
 from tests.effects import record_effects
 from tests.factories import OrganisationFactory, create_person
+from tests.newsletter.audiences.factories import create_other_newsletter
+from tests.newsletter.saved_lists import add_list, create_list, having
+from tests.newsletter.sending.factories import create_campaign, create_issue
 
 pytestmark = pytest.mark.django_db
 
@@ -67,12 +69,11 @@ def test_text_field_becomes_a_number_once_all_its_values_are_numbers():
         services.convert_to_number(field=field, user=None)
 
 
-def test_deleted_field_leaves_every_record_unless_a_segment_uses_it():
+def test_deleted_field_leaves_every_record_unless_a_scheduled_newsletter_uses_it():
     used, unused = (CustomField.objects.create(label=label, kind="tag") for label in ("Pilote", "Ancien"))
     hospital = OrganisationFactory(custom_values={used.key: "oui", unused.key: "oui"})
-    Segment.objects.create(
-        name="Pilotes", lines=[{"join": "and", "is": "organisation_tag", "of": [used.key]}]
-    )
+    pilots = create_list(having("tag", used.key), name="Pilotes", list_name="organisation")
+    add_list(create_campaign(create_issue(create_other_newsletter()), "scheduled"), pilots)
     with pytest.raises(BusinessRuleError, match="Pilotes"):
         services.delete_field(field=used, user=None)
 

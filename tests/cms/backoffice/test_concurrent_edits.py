@@ -13,12 +13,11 @@ from wagtail.documents.models import Document
 from wagtail.models import Collection
 
 from association.groups.backoffice.meeting_actions import EditMeetingView
-from association.people.models import PersonEmail, Profession
+from association.people.models import PersonEmail
 from cms.backoffice.changes import LoggedEditAction
 from cms.backoffice.roles import Role
 from cms.forms import views as form_views
 from cms.site.pages.models import NetworkSettings
-from newsletter.audiences.models import Segment
 from tests import factories
 from tests.association.groups.helpers import create_convened_meeting
 from tests.cms.backoffice.helpers import get_edit_data
@@ -108,19 +107,6 @@ def test_setting_keeps_both_changes(client):
         assert client.post(url, opened | change).status_code == 302
     network.refresh_from_db()
     assert (network.name, network.email) == ("Onco Essai", "contact@essai.invalid")
-
-
-@pytest.mark.django_db
-def test_renaming_a_segment_keeps_its_new_conditions(staff_client):
-    client = staff_client(Role.NEWSLETTER_MANAGER)
-    segment = Segment.objects.create(name="Presse", contacts=["press"])
-    url = reverse("segment:edit", args=[segment.pk])
-    opened = read_form(client.get(url))
-    lines = [{"join": "and", "is": "profession", "of": [str(Profession.objects.first().pk)]}]
-    Segment.objects.update(lines=lines)
-    client.post(url, opened | {"name": "Journalistes", "save": "1"})
-    segment.refresh_from_db()
-    assert (segment.name, segment.lines, segment.contacts) == ("Journalistes", lines, ["press"])
 
 
 @pytest.mark.postgresql

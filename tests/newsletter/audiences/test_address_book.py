@@ -3,13 +3,14 @@
 import pytest
 from django.urls import reverse
 
+from association.involvements.asking import NOW
 from association.people.models import PersonEmail
-from newsletter.audiences.models import Contact, Segment
+from newsletter.audiences.models import Contact
 from newsletter.audiences.services.preferences import get_subscriber_preferences, record_preference
-from newsletter.audiences.services.recipients import get_recipients
 from newsletter.audiences.services.suppression_list import suppress
 from tests import factories
 from tests.cms.backoffice.helpers import get_html
+from tests.newsletter.saved_lists import build_list, find_recipients, having
 
 pytestmark = pytest.mark.django_db
 
@@ -28,8 +29,8 @@ def subscribe(newsletter, address=ADDRESS):
     return contact
 
 
-def get_receiving(newsletter, *segments):
-    recipients = get_recipients(newsletter, *segments)
+def get_receiving(newsletter, *saved_lists):
+    recipients = find_recipients(newsletter, *saved_lists)
     return [(row.person, row.address) for row in recipients if not row.exclusion_reason]
 
 
@@ -37,10 +38,10 @@ def test_contact_receives_newsletters_as_the_person_who_has_its_address(newslett
     subscribe(newsletter)
     person = factories.create_person(email="lea@cabinet.invalid")
     PersonEmail.objects.create(person=person, address=ADDRESS)
-    lines = [{"join": "and", "is": "letter", "of": [str(newsletter.pk)]}]
+    subscribers = build_list(having("subscription", newsletter, qualifier="newsletter", period=NOW))
     expected = [(person.pk, "lea@cabinet.invalid")]
     assert get_receiving(newsletter) == get_receiving(None, press) == expected
-    assert get_receiving(None, Segment(lines=lines)) == expected
+    assert get_receiving(None, subscribers) == expected
     assert get_subscriber_preferences(person)[newsletter.pk] is True
 
 

@@ -14,7 +14,7 @@ from association.people.services.emails import add_email, remove_email, set_pref
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.mail.bounce_reports import BounceKind
-from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
+from newsletter.audiences.models import Contact, SubscriptionPreference
 from newsletter.audiences.objections import get_opted_out_addresses
 from newsletter.audiences.services.imported_subscriptions import import_subscriptions
 from newsletter.audiences.services.links import sign_recipient_token
@@ -33,14 +33,15 @@ from tests.newsletter.audiences.factories import (
     create_preference,
     get_past_time,
 )
+from tests.newsletter.saved_lists import build_list, find_recipients
 
 pytestmark = pytest.mark.django_db
 #: Every person, and the press.
-EVERYBODY = Segment(lines=[{"join": "except", "is": "profession", "of": []}], contacts=["press"])
+EVERYBODY = build_list(contacts=["press"])
 
 
 def get_receiving(newsletter):
-    rows = get_recipients(newsletter, EVERYBODY, lists=["subscribers"])
+    rows = find_recipients(newsletter, EVERYBODY, lists=["subscribers"])
     return {row.address.partition("@")[0] for row in rows if not row.exclusion_reason}
 
 

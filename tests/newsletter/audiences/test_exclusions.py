@@ -4,7 +4,7 @@ import pytest
 
 from association.people.models import Person, PersonEmail
 from cms.core.dated import today
-from newsletter.audiences.models import Segment, Suppression
+from newsletter.audiences.models import Suppression
 from newsletter.audiences.services import recipients
 from newsletter.audiences.services.addresses import get_emails_by_person
 from newsletter.audiences.services.recipients import (
@@ -16,7 +16,6 @@ from newsletter.audiences.services.recipients import (
     SHARED_EMAIL_OPTED_OUT,
     SUPPRESSION_KEY_MISSING,
     UNCONFIRMED_IDENTITY_REASON,
-    get_recipients,
 )
 from newsletter.audiences.services.suppression_list import suppress
 from tests import factories
@@ -28,30 +27,31 @@ from tests.newsletter.audiences.factories import (
     create_preference,
     get_past_time,
 )
+from tests.newsletter.saved_lists import NOBODY, build_list, find_recipients, having
 
 pytestmark = pytest.mark.django_db
 #: Every person, and the press.
-EVERYBODY = Segment(lines=[{"join": "except", "is": "profession", "of": []}], contacts=["press"])
+EVERYBODY = build_list(contacts=["press"])
 
 
-def get_exclusions(newsletter, *segments, lists=None):
+def get_exclusions(newsletter, *saved_lists, lists=None):
     """Return {name: reason for exclusion, or ""} for the candidates, each of whom has their own address."""
-    rows = get_recipients(newsletter, *segments, lists=lists)
+    rows = find_recipients(newsletter, *saved_lists, lists=lists)
     exclusions = {row.address.partition("@")[0]: row.exclusion_reason for row in rows}
     assert len(exclusions) == len(rows)
     return exclusions
 
 
 def get_exclusions_by_person(newsletter):
-    return {row.person: row.exclusion_reason for row in get_recipients(newsletter, EVERYBODY)}
+    return {row.person: row.exclusion_reason for row in find_recipients(newsletter, EVERYBODY)}
 
 
-def get_reasons(newsletter, *segments):
-    return {row.address.partition("@")[0]: row.reason for row in get_recipients(newsletter, *segments)}
+def get_reasons(newsletter, *saved_lists):
+    return {row.address.partition("@")[0]: row.reason for row in find_recipients(newsletter, *saved_lists)}
 
 
 def naming(criterion, record):
-    return Segment(lines=[{"join": "and", "is": criterion, "of": [str(record.pk)]}])
+    return build_list(having(criterion, record))
 
 
 @pytest.mark.parametrize("make", [create_person, create_contact])
@@ -72,7 +72,7 @@ def test_opt_out_from_this_newsletter_or_from_all_excludes_until_a_later_subscri
 
 
 @pytest.mark.parametrize("make", [create_person, create_contact])
-def test_without_a_segment_only_subscribers_of_this_newsletter_are_candidates(newsletter, make):
+def test_without_a_list_only_subscribers_of_this_newsletter_are_candidates(newsletter, make):
     create_preference(make("subscriber"), newsletter, True)
     create_preference(make("other"), create_other_newsletter(), True)
     create_preference(make("refuses"), newsletter, False)
@@ -80,12 +80,12 @@ def test_without_a_segment_only_subscribers_of_this_newsletter_are_candidates(ne
     assert get_exclusions(newsletter) == {"subscriber": ""}
 
 
-def test_each_segment_and_mailing_list_adds_only_its_own_members(newsletter, press):
+def test_each_list_and_mailing_list_adds_only_its_own_members(newsletter, press):
     create_contact("journalist")
     create_preference(create_contact("partner", kind="partner"), newsletter, True)
     create_preference(create_person("subscriber"), newsletter, True)
     create_consent(create_person("consents"), True)
-    for segments, lists, names in [
+    for saved_lists, lists, names in [
         ([], [], set()),
         ([press], [], {"journalist"}),
         ([press], None, {"journalist"}),
@@ -94,7 +94,7 @@ def test_each_segment_and_mailing_list_adds_only_its_own_members(newsletter, pre
         ([press], ["consenting"], {"journalist", "consents"}),
         ([press], ["network"], {"journalist", "partner", "subscriber", "consents"}),
     ]:
-        assert get_exclusions(newsletter, *segments, lists=lists) == dict.fromkeys(names, ""), lists
+        assert get_exclusions(newsletter, *saved_lists, lists=lists) == dict.fromkeys(names, ""), lists
     assert get_exclusions(None, press) == {"journalist": ""}
 
 
@@ -134,7 +134,10 @@ def test_crisis_alert_needs_no_consent_but_skips_opt_outs_and_former_readers(new
         create_preference(subscriber, other, True)
     create_preference(former, other, False, at=1)
     assert get_exclusions(newsletter) == {"refuses": "", "all": OPTED_OUT, "partner": "", "reader": ""}
-    assert get_exclusions(newsletter, Segment(contacts=["reader"])) == {"reader": "", "former": ""}
+    assert get_exclusions(newsletter, build_list(NOBODY, contacts=["reader"])) == {
+        "reader": "",
+        "former": recipients.READER_NOT_SUBSCRIBED,
+    }
 
 
 @pytest.mark.parametrize("is_for_crises", [False, True])
@@ -143,9 +146,9 @@ def test_participant_of_a_public_event_is_a_candidate_only_if_subscribed(newslet
     create_person("professional")
     create_person("patient", source=Person.GENERAL_PUBLIC)
     create_preference(create_person("subscriber", source=Person.GENERAL_PUBLIC), newsletter, True)
-    segments = [] if is_for_crises else [EVERYBODY]
+    saved_lists = [] if is_for_crises else [EVERYBODY]
     lists = recipients.get_mailing_lists(newsletter)
-    assert get_exclusions(newsletter, *segments, lists=lists) == {"professional": "", "subscriber": ""}
+    assert get_exclusions(newsletter, *saved_lists, lists=lists) == {"professional": "", "subscriber": ""}
 
 
 def test_closed_newsletter_reaches_an_unconfirmed_person_only_if_staff_chose_them(newsletter):
@@ -260,7 +263,7 @@ def test_newsletter_goes_to_the_preferred_trusted_address_or_else_the_oldest(db)
     assert emails == {preferred.pk: "b@chu.invalid", oldest.pk: "c@chu.invalid"}
 
 
-def test_footer_gives_the_subscription_then_the_segment_then_the_consent(newsletter):
+def test_footer_gives_the_subscription_then_the_list_then_the_consent(newsletter):
     hospital = factories.OrganisationFactory(display_name="CH d’Albi")
     subscriber = create_person("subscriber")
     employee = create_person("employee")
@@ -283,7 +286,7 @@ def test_recipient_is_named_with_their_current_workplace(newsletter):
     employee = create_person("employee")
     factories.create_affiliation(employee, end_on=get_past_time(0).date())
     current = factories.create_affiliation(employee).organisation
-    assert [row.organisation for row in get_recipients(newsletter, EVERYBODY)] == [current.display_name]
+    assert [row.organisation for row in find_recipients(newsletter, EVERYBODY)] == [current.display_name]
 
 
 def test_kinds_of_recipients_are_described_without_the_empty_ones():

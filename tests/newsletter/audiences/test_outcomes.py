@@ -14,7 +14,7 @@ from tests.newsletter.audiences.test_changing_addresses import get_receiving
 pytestmark = pytest.mark.django_db
 
 
-def test_departure_stops_the_newsletters_of_a_segment_until_it_is_undone(newsletter):
+def test_departure_stops_the_newsletters_of_a_list_until_it_is_undone(newsletter):
     event = enter_event(EventKind.DEATH, create_person("old"))
     assert get_receiving(newsletter) == set()
     cancel_event(event=event, user=None)

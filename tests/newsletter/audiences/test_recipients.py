@@ -4,17 +4,19 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from association.people.models import PersonEmail, Profession, Specialty
+from association.people.models import PersonEmail, Profession
 from association.people.services.consents import record_consent
-from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
+from newsletter.audiences.models import Contact, SubscriptionPreference
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.recipients import get_recipients
+from newsletter.audiences.services.saved_lists import select_lists
 from newsletter.audiences.services.subscribing import confirm_subscription
 from newsletter.audiences.services.suppression_list import suppress
 from newsletter.issues.models import Newsletter
 from tests import factories
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.newsletter.footer_tokens import make_recipient_token
+from tests.newsletter.saved_lists import NOBODY, build_list, create_list, find_recipients, get_sender, having
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -26,9 +28,8 @@ def doctor():
 
 
 @shared_fixture
-def segment(doctor):
-    lines = [{"join": "and", "is": "profession", "of": [str(doctor.pk)]}]
-    return Segment.objects.create(name="Médecins", lines=lines)
+def saved_list(doctor):
+    return create_list(having("profession", doctor), name="Médecins")
 
 
 def somebody(doctor, address="anne@exemple.invalid", **fields):
@@ -37,18 +38,18 @@ def somebody(doctor, address="anne@exemple.invalid", **fields):
     return person
 
 
-def of(newsletter, *segments):
+def of(newsletter, *saved_lists):
     """Return {e-mail address: exclusion reason, or "oui"}."""
     return {
         recipient.address: recipient.exclusion_reason or "oui"
-        for recipient in get_recipients(newsletter, *segments)
+        for recipient in find_recipients(newsletter, *saved_lists)
     }
 
 
-def test_segment_selects_people_with_reason(newsletter, segment, doctor):
+def test_list_selects_people_with_reason(newsletter, saved_list, doctor):
     somebody(doctor)
     factories.create_person(email="autre@exemple.invalid")
-    [recipient] = get_recipients(newsletter, segment)
+    [recipient] = find_recipients(newsletter, saved_list)
     assert (recipient.name, recipient.address, recipient.exclusion_reason) == (
         "Anne Martin",
         "anne@exemple.invalid",
@@ -58,15 +59,15 @@ def test_segment_selects_people_with_reason(newsletter, segment, doctor):
     assert "Médecin" in recipient.reason
 
 
-def test_exclusion_only_segment_gives_default_inclusion_reason(newsletter, doctor):
+def test_exclusion_only_list_gives_default_inclusion_reason(newsletter, doctor):
     factories.create_person(email="lou@exemple.invalid")
-    non_doctors = Segment(lines=[{"join": "except", "is": "profession", "of": [str(doctor.pk)]}])
-    assert [recipient.reason for recipient in get_recipients(newsletter, non_doctors)] == [
+    non_doctors = build_list(having("profession", doctor, is_negated=True))
+    assert [recipient.reason for recipient in find_recipients(newsletter, non_doctors)] == [
         "vous travaillez avec le réseau"
     ]
 
 
-def test_opted_out_person_is_excluded_until_resubscribed(newsletter, segment, doctor):
+def test_opted_out_person_is_excluded_until_resubscribed(newsletter, saved_list, doctor):
     person = somebody(doctor)
     record_preference(
         subscriber=person,
@@ -74,22 +75,22 @@ def test_opted_out_person_is_excluded_until_resubscribed(newsletter, segment, do
         is_subscribed=False,
         source=SubscriptionPreference.Source.LINK,
     )
-    assert of(newsletter, segment) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
+    assert of(newsletter, saved_list) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
     record_preference(
         subscriber=person,
         newsletter=newsletter,
         is_subscribed=True,
         source=SubscriptionPreference.Source.SPACE,
     )
-    assert of(newsletter, segment) == {"anne@exemple.invalid": "oui"}
+    assert of(newsletter, saved_list) == {"anne@exemple.invalid": "oui"}
     record_preference(
         subscriber=person, newsletter=None, is_subscribed=False, source=SubscriptionPreference.Source.SPACE
     )
-    assert of(newsletter, segment) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
+    assert of(newsletter, saved_list) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
     assert SubscriptionPreference.objects.count() == 3
 
 
-def test_repeated_global_opt_out_cancels_later_subscriptions(newsletter, segment, doctor):
+def test_repeated_global_opt_out_cancels_later_subscriptions(newsletter, saved_list, doctor):
     person = somebody(doctor)
     record_preference(
         subscriber=person, newsletter=None, is_subscribed=False, source=SubscriptionPreference.Source.SPACE
@@ -103,10 +104,10 @@ def test_repeated_global_opt_out_cancels_later_subscriptions(newsletter, segment
     record_preference(
         subscriber=person, newsletter=None, is_subscribed=False, source=SubscriptionPreference.Source.SPACE
     )
-    assert of(newsletter, segment) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
+    assert of(newsletter, saved_list) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
 
 
-def test_opted_out_address_is_excluded_under_any_name(newsletter, segment, doctor):
+def test_opted_out_address_is_excluded_under_any_name(newsletter, saved_list, doctor):
     record_preference(
         subscriber=somebody(doctor),
         newsletter=newsletter,
@@ -115,9 +116,10 @@ def test_opted_out_address_is_excluded_under_any_name(newsletter, segment, docto
     )
     Contact.objects.create(address="anne@exemple.invalid", kind="press", source="Congrès")
     colleague = somebody(doctor, last_name="Zola")
-    segment.contacts = ["press"]
+    saved_list.parameters["contacts"] = ["press"]
     assert all(
-        recipient.exclusion_reason for recipient in get_recipients(newsletter, segment, lists=["subscribers"])
+        recipient.exclusion_reason
+        for recipient in find_recipients(newsletter, saved_list, lists=["subscribers"])
     )
     record_preference(
         subscriber=colleague,
@@ -127,12 +129,12 @@ def test_opted_out_address_is_excluded_under_any_name(newsletter, segment, docto
     )
     assert [
         recipient.person
-        for recipient in get_recipients(newsletter, segment)
+        for recipient in find_recipients(newsletter, saved_list)
         if not recipient.exclusion_reason
     ] == [colleague.pk]
 
 
-def test_latest_preference_of_address_wins_across_people(newsletter, segment, doctor):
+def test_latest_preference_of_address_wins_across_people(newsletter, saved_list, doctor):
     factories.create_person(email="anne@exemple.invalid")  # The mailbox is shared, so the contact is nobody.
     contact = Contact.objects.create(address="anne@exemple.invalid", kind="reader", source="Site")
     record_preference(
@@ -148,7 +150,8 @@ def test_latest_preference_of_address_wins_across_people(newsletter, segment, do
         source=SubscriptionPreference.Source.ONE_CLICK,
     )
     assert all(
-        recipient.exclusion_reason for recipient in get_recipients(newsletter, segment, lists=["subscribers"])
+        recipient.exclusion_reason
+        for recipient in find_recipients(newsletter, saved_list, lists=["subscribers"])
     )
     record_preference(
         subscriber=contact,
@@ -158,12 +161,12 @@ def test_latest_preference_of_address_wins_across_people(newsletter, segment, do
     )
     assert [
         recipient.contact
-        for recipient in get_recipients(newsletter, segment, lists=["subscribers"])
+        for recipient in find_recipients(newsletter, saved_list, lists=["subscribers"])
         if not recipient.exclusion_reason
     ] == [contact.pk]
 
 
-def test_opt_out_does_not_affect_other_addresses_of_person(newsletter, segment, doctor):
+def test_opt_out_does_not_affect_other_addresses_of_person(newsletter, saved_list, doctor):
     anne = somebody(doctor)
     PersonEmail.objects.create(person=anne, address="secretariat@exemple.invalid", source="Courriel")
     PersonEmail.objects.filter(address="anne@exemple.invalid").update(preferred=True)
@@ -174,10 +177,10 @@ def test_opt_out_does_not_affect_other_addresses_of_person(newsletter, segment, 
         is_subscribed=False,
         source=SubscriptionPreference.Source.ONE_CLICK,
     )
-    assert of(newsletter, segment)["secretariat@exemple.invalid"] == "oui"
+    assert of(newsletter, saved_list)["secretariat@exemple.invalid"] == "oui"
 
 
-def test_subscriber_only_newsletter_excludes_non_subscribers(newsletter, segment, doctor):
+def test_subscriber_only_newsletter_excludes_non_subscribers(newsletter, saved_list, doctor):
     newsletter.legal_basis = Newsletter.LegalBasis.CONSENT
     somebody(doctor)
     subscriber = somebody(doctor, "lea@exemple.invalid")
@@ -187,24 +190,24 @@ def test_subscriber_only_newsletter_excludes_non_subscribers(newsletter, segment
         is_subscribed=True,
         source=SubscriptionPreference.Source.FORM,
     )
-    outcomes = of(newsletter, segment)
+    outcomes = of(newsletter, saved_list)
     assert outcomes["lea@exemple.invalid"] == "oui"
     assert "pas d’abonnement" in outcomes["anne@exemple.invalid"]
 
 
-def test_addresses_are_deduplicated_and_suppressed_ones_excluded(newsletter, segment, doctor):
+def test_addresses_are_deduplicated_and_suppressed_ones_excluded(newsletter, saved_list, doctor):
     somebody(doctor, "secretariat@exemple.invalid")
     somebody(doctor, "SECRETARIAT@exemple.invalid", last_name="Zola")
     Contact.objects.create(address="presse@exemple.invalid", kind="press", source="Congrès")
-    segment.contacts = ["press"]
+    saved_list.parameters["contacts"] = ["press"]
     suppress(address="Presse@exemple.invalid", reason="objection")
-    exclusions = sorted(recipient.exclusion_reason for recipient in get_recipients(newsletter, segment))
+    exclusions = sorted(recipient.exclusion_reason for recipient in find_recipients(newsletter, saved_list))
     assert exclusions[0] == ""
     assert "même adresse qu’un autre" in exclusions[2]
     assert "adresse bloquée" in exclusions[1]
 
 
-def test_recipient_query_count_is_bounded(newsletter, segment, doctor, django_assert_max_num_queries):
+def test_recipient_query_count_is_bounded(newsletter, saved_list, doctor, django_assert_max_num_queries):
     for index in range(20):
         person = somebody(doctor, f"pro{index}@exemple.invalid")
         record_preference(
@@ -213,8 +216,9 @@ def test_recipient_query_count_is_bounded(newsletter, segment, doctor, django_as
             is_subscribed=bool(index % 2),
             source=SubscriptionPreference.Source.SPACE,
         )
+    selection = select_lists([saved_list], user=get_sender())
     with django_assert_max_num_queries(14):
-        assert len(get_recipients(newsletter, segment)) == 20
+        assert len(get_recipients(newsletter, selection)) == 20
 
 
 # Links in the newsletter footer.
@@ -280,21 +284,21 @@ def test_resubscribing_lifts_suppression_for_that_newsletter_only(newsletter):
     assert preference.is_subscribed
     assert of(newsletter) == {"journaliste@exemple.invalid": "oui"}
     another = Newsletter.objects.create(name="Une autre", slug="une-autre", reply_to="a@b.invalid")
-    everybody = Segment.objects.create(name="Abonnés", contacts=["reader"])
+    everybody = build_list(NOBODY, contacts=["reader"])
     assert of(another, everybody) == {"journaliste@exemple.invalid": "désinscription de cette newsletter"}
 
 
-def test_received_newsletters_are_checked_and_can_be_unchecked(client, newsletter, segment, doctor):
+def test_received_newsletters_are_checked_and_can_be_unchecked(client, newsletter, saved_list, doctor):
     person = somebody(doctor, user=factories.UserFactory())
     Newsletter.objects.update(legal_basis="consent")
     newsletter.refresh_from_db()
     record_consent(person=person, purpose="newsletters", given=True, source="space")
-    assert of(newsletter, segment) == {"anne@exemple.invalid": "oui"}
+    assert of(newsletter, saved_list) == {"anne@exemple.invalid": "oui"}
     client.force_login(person.user)
     page = reverse("espace_newsletters")
     assert "checked" in client.get(page).text
     client.post(page, {"newsletters": []})
-    assert of(newsletter, segment) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
+    assert of(newsletter, saved_list) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
 
 
 def test_unsubscribing_from_one_newsletter_subscribes_to_no_other(client, newsletter, doctor):
@@ -316,69 +320,6 @@ def test_person_chooses_newsletters_in_member_area(client, newsletter, doctor):
     assert person.subscription_preferences.get().is_subscribed
     client.post(page, {"none": "1"})
     assert of(newsletter) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
-
-
-# The back office.
-
-
-def typed(*lines, **fields):
-    """Return the POST data of the segment form.
-
-    Each line is (join, criterion, values). An optional fourth item is the criterion whose values were
-    displayed.
-    """
-    data = {"name": "Essai", "lignes-TOTAL_FORMS": len(lines), "lignes-INITIAL_FORMS": 0} | fields
-    for index, (join, criterion, of, *drawn) in enumerate(lines):
-        parts = {"join": join, "criterion": criterion, "of": of, "rendered_criterion": drawn or criterion}
-        data |= {f"lignes-{index}-{name}": part for name, part in parts.items()}
-    return data
-
-
-def test_segment_is_built_row_by_row_and_counted(manager_client, newsletter, doctor):
-    somebody(doctor)
-    data = typed(("and", "profession", [str(doctor.pk)]))
-    count = manager_client.post(reverse("segment:count"), data | {"newsletter": newsletter.pk}).text
-    assert "<strong>1</strong> destinataire" in count
-    assert "Ajouter une condition" in manager_client.post(reverse("segment:add"), data | {"more": "1"}).text
-    assert not Segment.objects.exists()
-    assert manager_client.post(reverse("segment:add"), data | {"save": "1"}).status_code == 302
-    segment = Segment.objects.get()
-    assert segment.lines == [{"join": "and", "is": "profession", "of": [str(doctor.pk)]}]
-    assert "Médecin" in manager_client.get(segment.get_backoffice_url()).text
-    assert manager_client.get(reverse("segment:edit", args=[segment.pk])).status_code == 200
-
-
-def test_changing_criterion_clears_selected_values(manager_client, newsletter, doctor):
-    specialty = Specialty.objects.get(pk=doctor.pk)  # The same primary key, in another table.
-    data = typed(("and", "specialty", [str(specialty.pk)], "profession"))
-    assert "checked" not in manager_client.post(reverse("segment:add"), data | {"refresh": "1"}).text
-    manager_client.post(reverse("segment:add"), data | {"save": "1"})
-    assert not Segment.objects.exists()
-
-
-def test_exclusion_only_segment_keeps_meaning_when_condition_is_added(manager_client, doctor):
-    lines = [{"join": "except", "is": "profession", "of": [str(doctor.pk)]}]
-    edit_url = reverse("segment:edit", args=[Segment.objects.create(name="Sans médecins", lines=lines).pk])
-    data = typed(("and", "profession", []), ("except", "profession", [str(doctor.pk)]))
-    for response in (manager_client.get(edit_url), manager_client.post(edit_url, data | {"more": "1"})):
-        assert '<option value="except" selected>' in response.text
-    manager_client.post(edit_url, data | {"save": "1"})
-    assert Segment.objects.get().lines == lines
-
-
-def test_count_uses_remaining_conditions(manager_client, doctor):
-    somebody(doctor)
-    doctors = ("profession", [str(doctor.pk)])
-    data = typed(("and", *doctors), ("except", *doctors), drop="0")
-    factories.create_person(email="autre@exemple.invalid")
-    factories.create_person(email="encore@exemple.invalid")
-    assert "<strong>2</strong> destinataires" in manager_client.post(reverse("segment:add"), data).text
-
-
-def test_retired_value_stays_in_segments_that_use_it(manager_client, segment, doctor):
-    Profession.objects.filter(pk=doctor.pk).update(in_use=False, label="Officier de santé")
-    for page in (segment.get_backoffice_url(), reverse("segment:edit", args=[segment.pk])):
-        assert "Officier de santé" in manager_client.get(page).text
 
 
 @pytest.mark.parametrize(

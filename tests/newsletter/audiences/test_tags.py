@@ -1,4 +1,4 @@
-"""The tags of contacts: typed, imported, used in a segment, and treated as personal data."""
+"""The tags of contacts: typed, imported, used in a list, and treated as personal data."""
 
 import pytest
 from django.urls import reverse
@@ -13,19 +13,29 @@ from association.people.models import Profession
 from association.privacy.services.erasure import erase_subject
 from association.privacy.services.export import as_json
 from association.privacy.services.subjects import build_subject
+from cms.backoffice.saved_lists.opening import open_list
 from cms.core.errors import BusinessRuleError
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
 from cms.imports.undo import undo
 from cms.imports.uploads import save_column_mapping
-from newsletter.audiences.backoffice.segment_forms import find_unticked_tags
-from newsletter.audiences.models import Contact, Segment
-from newsletter.audiences.services.recipients import get_recipients
+from newsletter.audiences.listed_contacts import ListedContacts
+from newsletter.audiences.models import Contact
 from newsletter.audiences.tags import get_or_create_tag_keys, parse_tags, remove_repeated_tags
 from tests.cms.forms.helpers import read_form
 from tests.cms.imports.helpers import count_states, run_import, stage_rows, upload
 from tests.factories import UserFactory
 from tests.newsletter.audiences.factories import create_contact, create_person, create_preference
+from tests.newsletter.saved_lists import (
+    NOBODY,
+    add_list,
+    build_list,
+    create_list,
+    find_recipients,
+    get_sender,
+    having,
+)
+from tests.newsletter.sending.factories import create_campaign, create_issue
 
 pytestmark = pytest.mark.django_db
 
@@ -42,8 +52,8 @@ def get_tags():
     return Contact.objects.get().format_tags().replace(" ", " ").split(" ; ")
 
 
-def get_addresses(newsletter, *segments, **options):
-    recipients = get_recipients(newsletter, *segments, **options)
+def get_addresses(newsletter, *saved_lists, **options):
+    recipients = find_recipients(newsletter, *saved_lists, **options)
     return {row.address.partition("@")[0] for row in recipients if not row.exclusion_reason}
 
 
@@ -100,8 +110,8 @@ def test_singular_and_plural_that_both_exist_are_kept_and_pointed_out():
     tag(create_contact("anne"), *labels)
     run_import("contacts", ANNE | {"Tags": "Gard"})
     assert get_tags() == ["Gard", *labels]
-    line = {"join": "and", "is": "profession", "of": [str(Profession.objects.get(label="Sage-femme").pk)]}
-    assert find_unticked_tags([line], []) == labels
+    midwives = build_list(having("profession", Profession.objects.get(label="Sage-femme")))
+    assert ListedContacts(open_list(midwives, get_sender())).unticked_tags == labels
 
 
 def test_tags_come_from_two_columns_and_from_the_whole_file():
@@ -138,32 +148,36 @@ def test_tag_added_since_the_preview_is_not_lost():
     assert get_format("contacts").find_stale_rows(batch, list(batch.rows.all()))
 
 
-def test_segment_of_a_tag_reaches_nobody_else(newsletter, reader):
+def test_list_of_a_tag_reaches_nobody_else(newsletter, reader):
     contacts = [tag(create_contact(name), "Sage-femme") for name in ("tagged", "left")]
     for contact in [*contacts, tag(create_contact("other"), "Gard"), create_contact("untagged")]:
         create_preference(contact, newsletter, True)
     create_preference(contacts[1], newsletter, False, at=1)
     keys = get_or_create_tag_keys(["Sage-femme", "Sage femme", "Unused"])
     assert keys["Sage femme"] == keys["Sage-femme"]
-    segment = Segment.objects.create(name="Sages-femmes", contacts=[keys["Sage-femme"]])
-    assert get_addresses(newsletter, segment) == {"tagged"}
-    assert not get_addresses(newsletter, Segment(contacts=[keys["Unused"]]))
-    assert get_addresses(newsletter, segment, lists=["subscribers"]) == {
+    midwives = create_list(NOBODY, name="Sages-femmes", contacts=[keys["Sage-femme"]])
+    assert get_addresses(newsletter, midwives) == {"tagged"}
+    assert not get_addresses(newsletter, build_list(NOBODY, contacts=[keys["Unused"]]))
+    assert get_addresses(newsletter, midwives, lists=["subscribers"]) == {
         "anne",
         "tagged",
         "other",
         "untagged",
     }
+    add_list(create_campaign(create_issue(newsletter), "scheduled"), midwives)
     with pytest.raises(BusinessRuleError, match="Sages-femmes"):
         delete_field(field=CustomField.objects.get(label="Sage-femme"), user=UserFactory())
 
 
 def test_tag_named_like_a_wanted_value_is_pointed_out_until_it_is_ticked():
     keys = get_or_create_tag_keys(["sage femme", "Gard"])
-    line = {"join": "and", "is": "profession", "of": [str(Profession.objects.get(label="Sage-femme").pk)]}
-    assert find_unticked_tags([line], []) == ["sage femme"]
-    assert find_unticked_tags([line], [keys["sage femme"]]) == []
-    assert find_unticked_tags([line | {"join": "except"}], []) == []
+    midwife = Profession.objects.get(label="Sage-femme")
+    for saved_list, labels in [
+        (build_list(having("profession", midwife)), ["sage femme"]),
+        (build_list(having("profession", midwife), contacts=[keys["sage femme"]]), []),
+        (build_list(having("profession", midwife, is_negated=True)), []),
+    ]:
+        assert ListedContacts(open_list(saved_list, get_sender())).unticked_tags == labels
 
 
 def test_exclusion_applies_to_a_person_who_is_also_a_contact(newsletter):
@@ -172,11 +186,8 @@ def test_exclusion_applies_to_a_person_who_is_also_a_contact(newsletter):
     create_person("known")
     for name in ("director", "known", "outside"):
         create_contact(name)
-    lines = [
-        {"join": "and", "is": "profession", "of": [str(included.pk)]},
-        {"join": "except", "is": "profession", "of": [str(excluded.pk)]},
-    ]
-    assert get_addresses(newsletter, Segment(lines=lines, contacts=["press"])) == {"known", "outside"}
+    conditions = having("profession", included), having("profession", excluded, is_negated=True)
+    assert get_addresses(newsletter, build_list(*conditions, contacts=["press"])) == {"known", "outside"}
 
 
 def test_tags_follow_a_merge_and_are_exported_and_erased_with_the_person():
@@ -204,10 +215,8 @@ def test_manager_types_tags_changes_them_in_bulk_filters_and_exports(manager_cli
     assert not CustomField.objects.get(label="Hérault").get_records()
     assert CustomField.objects.get(label="Gard").get_records().count() == 2
     query = {"tags": CustomField.objects.get(label="Sage-femme").key}
-    blank_segment = read_form(manager_client.get(reverse("segment:add")))
-    tag_alone = {"name": "Sages-femmes", "contacts": query["tags"], "save": "1"}
-    manager_client.post(reverse("segment:add"), blank_segment | tag_alone)
-    assert Segment.objects.values_list("lines", "contacts").get() == ([], [query["tags"]])
+    with_people = manager_client.get(reverse("person:index"), {"contacts": query["tags"]}).text
+    assert "Et 1 contact hors réseau" in with_people and anne.get_backoffice_url() in with_people
     listed = manager_client.get(reverse("contact:index"), query)
     assert list(listed.context["object_list"]) == [anne]
     exported = manager_client.get(reverse("contact:index"), query | {"export": "csv"})

@@ -3,14 +3,16 @@
 import pytest
 from django.urls import reverse
 
+from association.involvements.asking import NOW
 from association.merging.services.merging import merge
 from association.people.models import PersonEmail
-from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
+from newsletter.audiences.models import Contact, SubscriptionPreference
 from newsletter.audiences.services import links
 from newsletter.audiences.services.preferences import record_preference
-from newsletter.audiences.services.recipients import UNCONFIRMED_IDENTITY_REASON, get_recipients
+from newsletter.audiences.services.recipients import UNCONFIRMED_IDENTITY_REASON
 from tests import factories
 from tests.newsletter.footer_tokens import make_recipient_token
+from tests.newsletter.saved_lists import build_list, find_recipients, having
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -23,24 +25,30 @@ def closed(newsletter):
     return newsletter
 
 
-def naming(criterion, record, join="and"):
-    return Segment(lines=[{"join": join, "is": criterion, "of": [str(record.pk)]}])
+def naming(criterion, record, **options):
+    return build_list(having(criterion, record, **options))
 
 
-def outcome(newsletter, *segments):
+def subscribing_to(newsletter):
+    return naming("subscription", newsletter, qualifier="newsletter", period=NOW)
+
+
+def outcome(newsletter, *saved_lists):
     """Return the exclusion reason of each recipient, or "oui" for those included."""
-    return [recipient.exclusion_reason or "oui" for recipient in get_recipients(newsletter, *segments)]
+    return [recipient.exclusion_reason or "oui" for recipient in find_recipients(newsletter, *saved_lists)]
 
 
 @pytest.mark.parametrize("to_confirm", ["identity", "work"])
 def test_self_declared_post_qualifies_only_for_open_newsletter(newsletter, to_confirm):
     person = factories.create_person(email="paul@exemple.invalid", to_confirm=to_confirm)
-    segment = naming("organisation", factories.create_affiliation(person).organisation)
-    everybody_else = naming("group", factories.create_working_group(), join="except")
-    assert outcome(newsletter, segment) == ["oui"]
+    saved_list = naming("organisation", factories.create_affiliation(person).organisation)
+    everybody_else = naming("group", factories.create_working_group(), is_negated=True)
+    assert outcome(newsletter, saved_list) == ["oui"]
     newsletter.has_public_form = False
     assert (
-        outcome(newsletter, segment) == outcome(newsletter, everybody_else) == [UNCONFIRMED_IDENTITY_REASON]
+        outcome(newsletter, saved_list)
+        == outcome(newsletter, everybody_else)
+        == [UNCONFIRMED_IDENTITY_REASON]
     )
 
 
@@ -62,13 +70,13 @@ def tick_again(subscriber, newsletter):
 
 def test_rechecking_lifts_opt_out_without_subscribing(client, site, closed):
     person = factories.create_person(email="eva@chu.invalid")
-    segment = naming("organisation", factories.create_affiliation(person).organisation)
+    saved_list = naming("organisation", factories.create_affiliation(person).organisation)
     link = reverse("newsletter_preferences", args=[make_recipient_token(person, closed)])
     client.post(link)
     client.post(link, {"newsletters": [closed.pk]})
     assert SubscriptionPreference.objects.first().is_subscribed
-    assert outcome(closed, segment) == ["oui"]
-    assert outcome(closed) == outcome(closed, naming("letter", closed)) == []
+    assert outcome(closed, saved_list) == ["oui"]
+    assert outcome(closed) == outcome(closed, subscribing_to(closed)) == []
 
 
 def test_person_added_by_staff_can_resubscribe_until_staff_remove_them(closed):
@@ -81,7 +89,7 @@ def test_person_added_by_staff_can_resubscribe_until_staff_remove_them(closed):
             source=SubscriptionPreference.Source.STAFF,
         )
         tick_again(person, closed)
-        assert outcome(closed) == outcome(closed, naming("letter", closed)) == expected
+        assert outcome(closed) == outcome(closed, subscribing_to(closed)) == expected
 
 
 def test_staff_can_remove_person_who_just_unsubscribed(closed):

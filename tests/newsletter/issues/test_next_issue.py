@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from cms.core.errors import BusinessRuleError
 from cms.mail.sender import drain
-from newsletter.audiences.models import Contact, Segment
+from newsletter.audiences.models import Contact
 from newsletter.issues import services
 from newsletter.issues.email import render_issue_email
 from newsletter.issues.models import IssuePage
@@ -22,6 +22,7 @@ from tests.newsletter.conftest import (
     create_approved_mailing,
     create_press_contacts,
 )
+from tests.newsletter.saved_lists import NOBODY, create_list, get_sender
 from tests.public_site import create_image, publish
 from tests.shared_fixtures import shared_fixture
 
@@ -30,20 +31,22 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def press(press):
-    """Create the press segment with five contacts."""
+    """Create the press list with five contacts."""
     create_press_contacts(*(f"p{number}@presse.invalid" for number in range(5)))
     return press
 
 
 @shared_fixture
 def partners():
-    """Create the partners segment with one contact."""
+    """Create the partners list with one contact."""
     Contact.objects.create(address="ars@exemple.invalid", kind="partner", source="Convention")
-    return Segment.objects.create(name="Partenaires", contacts=["partner"])
+    return create_list(NOBODY, name="Partenaires", contacts=["partner"])
 
 
-def sent(issue, *segments):
-    campaign = create_approved_mailing(prepare_campaign(issue=issue, segments=segments))
+def sent(issue, *saved_lists):
+    campaign = create_approved_mailing(
+        prepare_campaign(issue=issue, saved_lists=saved_lists, user=get_sender())
+    )
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.state == "sent"
@@ -90,7 +93,7 @@ def test_news_stays_suggested_until_sent_to_the_chosen_audience(
 def test_issue_sent_to_several_groups_reaches_nobody_twice(issue, press, partners, sink, manager_client):
     sent(issue, press)
     with pytest.raises(BusinessRuleError, match="ont déjà reçu ce numéro"):
-        prepare_campaign(issue=issue, segments=[press])
+        prepare_campaign(issue=issue, saved_lists=[press], user=get_sender())
     create_press_contacts("nouvelle@presse.invalid")
     url = reverse("issue_send", args=[issue.pk], query={"recipients": [press.pk, partners.pk]})
     assert "Exclus, numéro déjà reçu" in manager_client.get(url).text

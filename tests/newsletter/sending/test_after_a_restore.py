@@ -17,6 +17,7 @@ from newsletter.sending.services.preparing import prepare_campaign
 from newsletter.sending.services.uncertain_messages import resolve_uncertain_deliveries
 from newsletter.sending.tasks import start_scheduled_campaigns
 from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
+from tests.newsletter.saved_lists import get_sender
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -25,7 +26,7 @@ pytestmark = pytest.mark.django_db
 @shared_fixture
 def campaign(issue, press):
     create_press_contacts("anne@chu.invalid", "luc@chu.invalid")
-    return prepare_campaign(issue=issue, segments=[press])
+    return prepare_campaign(issue=issue, saved_lists=[press], user=get_sender())
 
 
 def simulate_restore():
@@ -36,7 +37,9 @@ def simulate_restore():
 
 
 def scheduled(campaign, hour):
-    apply_campaign_action(campaign=campaign, action=CampaignAction.SCHEDULE, scheduled_at=hour)
+    apply_campaign_action(
+        campaign=campaign, action=CampaignAction.SCHEDULE, scheduled_at=hour, user=get_sender()
+    )
 
 
 @pytest.mark.parametrize("was", ["under way", "paused", "due"])
@@ -58,6 +61,12 @@ def test_possibly_sent_mailing_does_not_resume_automatically(campaign, sink, was
     assert resolve_uncertain_deliveries(campaign=campaign, resend=True) == 2
     drain(newsletter_queue)
     assert len(sink.taken) == 2
+
+
+def test_mailing_whose_start_was_undone_can_be_cancelled(campaign):
+    scheduled(campaign, timezone.now() - timedelta(minutes=1))
+    simulate_restore()
+    assert apply_campaign_action(campaign=campaign, action=CampaignAction.CANCEL).state == "cancelled"
 
 
 def test_future_mailing_stays_scheduled_after_restore(campaign, sink):

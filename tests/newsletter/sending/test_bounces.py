@@ -16,7 +16,6 @@ from cms.mail.message_queue import message_queue
 from cms.mail.sender import drain
 from cms.mail.services import queue_raw_email
 from newsletter.audiences.models import Suppression
-from newsletter.audiences.services.recipients import get_recipients
 from newsletter.audiences.services.suppression_list import get_suppression_reason
 from newsletter.sending.backoffice import dashboard
 from newsletter.sending.mail_queue import newsletter_queue
@@ -35,6 +34,7 @@ from tests.cms.mail.bounce_samples import (
     build_yahoo_bounce,
 )
 from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
+from tests.newsletter.saved_lists import find_recipients, get_sender
 
 pytestmark = pytest.mark.django_db
 
@@ -43,7 +43,7 @@ pytestmark = pytest.mark.django_db
 def sent(issue, press, sink):
     """Return a delivery sent to a journalist."""
     create_press_contacts("anne@chu.invalid")
-    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
+    create_approved_mailing(prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()))
     drain(newsletter_queue)
     return Delivery.objects.get()
 
@@ -81,7 +81,7 @@ def test_hard_bounce_suppresses_address_and_deletes_report(sent, box, newsletter
     assert bounces.read_mailbox() == (1, 0)
     assert box.messages == {}
     assert Suppression.objects.get().reason == "gone"
-    assert [recipient.exclusion_reason for recipient in get_recipients(newsletter, press)] == [
+    assert [recipient.exclusion_reason for recipient in find_recipients(newsletter, press)] == [
         "adresse bloquée (l’adresse n’existe plus)"
     ]
 
@@ -185,7 +185,7 @@ def test_dashboard_names_the_domain_that_blocks_the_sender(sent):
     bounces.record_report(
         build_delivery_report(back(sent), status="5.0.0", diagnostic="554 Your host is on a block list")
     )
-    assert dashboard.refusing_domains(None).lines == [
+    assert dashboard.refusing_domains(get_sender()).lines == [
         ("chu.invalid : 1 refus", sent.campaign.get_backoffice_url())
     ]
 

@@ -29,13 +29,14 @@ from tests import factories
 from tests.cms.backoffice.helpers import get_edit_data
 from tests.cms.mail.helpers import extract_link, get_emails_to
 from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
+from tests.newsletter.saved_lists import get_sender
 
 pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
 def press(press):
-    """Create the press segment with three contacts."""
+    """Create the press list with three contacts."""
     create_press_contacts(*(f"p{number}@chu.invalid" for number in range(3)))
     return press
 
@@ -46,19 +47,19 @@ def outs(campaign):
 
 
 def test_stopped_mailing_is_resent_only_to_remaining_recipients(issue, press, sink):
-    first = create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
+    first = create_approved_mailing(prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()))
     delivered = first.deliveries.order_by("pk").first()
     Delivery.objects.filter(pk=delivered.pk).update(state="accepted")
     apply_campaign_action(campaign=first, action=CampaignAction.CANCEL)
     Contact.objects.filter(pk=delivered.contact_id).update(address="ailleurs@chu.invalid")
-    second = prepare_campaign(issue=issue, segments=[press])
+    second = prepare_campaign(issue=issue, saved_lists=[press], user=get_sender())
     assert outs(second) == {"ailleurs@chu.invalid": "numéro déjà reçu"}
     create_approved_mailing(second)
     assert drain(newsletter_queue) == 2
 
 
 def test_mailing_can_be_rescheduled(issue, press):
-    campaign = prepare_campaign(issue=issue, segments=[press])
+    campaign = prepare_campaign(issue=issue, saved_lists=[press], user=get_sender())
     for hours in (2, 3):
         scheduled_at = timezone.now() + timedelta(hours=hours)
         campaign = apply_campaign_action(
@@ -71,7 +72,7 @@ def test_mailing_can_be_rescheduled(issue, press):
 
 def test_office_hours_mailing_shows_when_it_resumes(issue, press, manager_client):
     Newsletter.objects.update(sending_hours=Newsletter.SendingHours.OFFICE)
-    campaign = create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
+    campaign = create_approved_mailing(prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()))
     Campaign.objects.update(remaining_start_at=campaign.approved_at)
     friday_evening = timezone.localtime().replace(year=2027, month=1, day=8, hour=20)
     with time_machine.travel(friday_evening):
@@ -85,14 +86,14 @@ def test_office_hours_mailing_shows_when_it_resumes(issue, press, manager_client
 
 
 def test_address_unknown_to_server_is_suppressed_immediately(issue, press, sink):
-    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
+    create_approved_mailing(prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()))
     sink.script_replies("rcpt", "550 5.1.1 <p@chu.invalid> unknown", "550 5.7.1 blocked")
     drain(newsletter_queue)
     assert Suppression.objects.get().reason == "gone"
 
 
 def test_periodic_jobs_send_when_no_sender_runs(issue, press, sink):
-    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
+    create_approved_mailing(prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()))
     sender = Worker.objects.create(kind=Worker.Kind.WORKER, host="a", pid=1)
     send_messages()
     assert sink.taken == []
@@ -176,7 +177,7 @@ def test_campaign_page_shows_bounces(client, create_staff_user, issue, reader, s
 
 
 def test_programming_error_pauses_the_mailing_and_keeps_its_messages(issue, press, sink, monkeypatch):
-    campaign = create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
+    campaign = create_approved_mailing(prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()))
     with monkeypatch.context() as patched:
         patched.setattr(CampaignEmailBuilder, "message", lambda *_: len(None))
         drain(newsletter_queue)
@@ -186,7 +187,7 @@ def test_programming_error_pauses_the_mailing_and_keeps_its_messages(issue, pres
 
 
 def test_message_that_keeps_failing_does_not_pause_the_mailing_again(issue, press, sink, monkeypatch):
-    campaign = create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
+    campaign = create_approved_mailing(prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()))
     broken = Delivery.objects.first()
     compose = CampaignEmailBuilder.message
     Delivery.objects.filter(pk=broken.pk).update(attempts=1)
@@ -202,7 +203,7 @@ def test_message_that_keeps_failing_does_not_pause_the_mailing_again(issue, pres
 
 
 def test_mailing_with_invalid_return_address_is_paused(issue, press, sink, settings):
-    campaign = create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
+    campaign = create_approved_mailing(prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()))
     settings.NEWSLETTER_BOUNCE_ADDRESS = "pas une adresse"
     drain(newsletter_queue)
     campaign.refresh_from_db()
@@ -212,7 +213,7 @@ def test_mailing_with_invalid_return_address_is_paused(issue, press, sink, setti
 
 def test_accented_sender_domain_is_encoded_as_punycode(issue, press, sink, settings):
     settings.NEWSLETTER_FROM_EMAIL = settings.NEWSLETTER_BOUNCE_ADDRESS = "lettres@réseau.invalid"
-    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
+    create_approved_mailing(prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()))
     assert drain(newsletter_queue) == 3
     assert b"lettres@xn--rseau-bsa.invalid" in sink.taken[0]
 
@@ -221,7 +222,7 @@ def test_dead_sender_is_recovered_during_large_mailing(issue, press, sink, monke
     settings.NEWSLETTER_SMTP_CONNECTIONS = 1
     monkeypatch.setattr("cms.mail.sender.BATCH_SIZE", 1)
     monkeypatch.setattr("cms.mail.sender.HOUSEKEEPING_SECONDS", -1)
-    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
+    create_approved_mailing(prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()))
     newsletter_queue.claim("dead", 1)
 
     def its_lease_ends(campaigns):

@@ -11,6 +11,7 @@ from newsletter.audiences.services.recipients import get_recipients
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.sending.models import Campaign
 from tests import factories
+from tests.newsletter.saved_lists import create_list
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -170,3 +171,17 @@ def test_crisis_does_not_publish_draft_of_newsletter_index_page(site, everybody,
     staff_client(Role.COMMUNICATION_OFFICER).post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"seen": "1"})
     online = NewsletterIndexPage.objects.live().get()
     assert (online.title, online.get_latest_revision_as_object().title) == (page.title, "Brouillon")
+
+
+def test_alert_goes_to_a_saved_list_less_another(site, everybody, press, staff_client):
+    everyone = create_list(name="Tous", contacts=["press"])
+    data = ANNOUNCEMENT | {"audiences": [], "saved_lists": [everyone.pk], "excluded_lists": [press.pk]}
+    officer = staff_client(Role.COMMUNICATION_OFFICER)
+    assert "Vos rôles ne permettent pas" in officer.post("/admin/crisis/annoncer/", data).text
+    administrator = staff_client(Role.NETWORK_ADMINISTRATOR)
+    assert "immédiatement à 2 personnes" in administrator.post("/admin/crisis/annoncer/", data).text
+    administrator.post("/admin/crisis/annoncer/", data | {"seen": "1"})
+    campaign = Campaign.objects.get()
+    assert (campaign.audience, campaign.is_public) == ("Tous, sauf Presse", False)
+    queued = campaign.deliveries.filter(state="queued").values_list("address", flat=True)
+    assert set(queued) == {"personne-muette@exemple.invalid", "sans-la-lettre@exemple.invalid"}

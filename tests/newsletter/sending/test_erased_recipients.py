@@ -15,6 +15,7 @@ from newsletter.sending.services import preparing
 from tests import factories
 from tests.concurrency import run_concurrently
 from tests.newsletter.conftest import create_press_contacts
+from tests.newsletter.saved_lists import get_sender
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -27,7 +28,7 @@ HER = Subject(names=(tuple(NAME.values()),))
 def received(issue, press):
     create_press_contacts("avant@presse.invalid")
     Contact.objects.update(name="Lucie Armand")
-    preparing.prepare_campaign(issue=issue, segments=[press])
+    preparing.prepare_campaign(issue=issue, saved_lists=[press], user=get_sender())
     assert "sending.Delivery" in find_remaining_mentions(HER)
 
 
@@ -59,6 +60,8 @@ def test_mailing_prepared_during_erasure_does_not_restore_name(issue, press, wai
 
     unlocked = nullcontext() if waits else mock.patch.object(preparing, "wait_for_erasures")
     with unlocked, mock.patch.object(preparing, "_create_campaign", freeze_slowly):
-        outcomes = run_concurrently(lambda: preparing.prepare_campaign(issue=issue, segments=[press]), erase)
+        outcomes = run_concurrently(
+            lambda: preparing.prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()), erase
+        )
     is_clean = outcomes == ["done", "done"] and not Delivery.objects.filter(address__startswith="lucie")
     assert is_clean is waits

@@ -4,10 +4,8 @@ import email
 import re
 from datetime import timedelta
 from email import policy
-from importlib import import_module
 
 import pytest
-from django.apps import apps
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -43,6 +41,7 @@ from tests.cms.forms.helpers import read_form
 from tests.cms.site.traffic.conftest import FIREFOX
 from tests.newsletter.audiences.factories import create_contact, create_preference
 from tests.newsletter.conftest import create_press_contacts
+from tests.newsletter.saved_lists import get_sender
 from tests.public_site import create_image
 from tests.shared_fixtures import shared_fixture
 
@@ -58,7 +57,11 @@ def draft(issue):
 @shared_fixture
 def scheduled(draft, press):
     return send_issue(
-        issue=draft, segments=[press], lists=["subscribers"], scheduled_at=timezone.now() + timedelta(days=5)
+        issue=draft,
+        saved_lists=[press],
+        user=get_sender(),
+        lists=["subscribers"],
+        scheduled_at=timezone.now() + timedelta(days=5),
     )
 
 
@@ -122,14 +125,14 @@ def test_issue_locked_by_a_colleague_is_not_sent(draft, press, create_staff_user
     draft.locked = True
     draft.locked_by = create_staff_user(Role.COMMUNICATION_OFFICER)
     with pytest.raises(BusinessRuleError, match="verrouillé"):
-        send_issue(issue=draft, segments=[press])
+        send_issue(issue=draft, saved_lists=[press], user=get_sender())
 
 
 def test_new_schedule_replaces_the_earlier_one_unless_it_fails(draft, scheduled, press):
     with pytest.raises(BusinessRuleError, match="Personne ne recevrait"):
         send_issue(issue=draft)
     assert Campaign.objects.get().state == "scheduled"
-    send_issue(issue=draft, segments=[press])
+    send_issue(issue=draft, saved_lists=[press], user=get_sender())
     assert list(Campaign.objects.values_list("state", flat=True)) == ["sending", "cancelled"]
 
 
@@ -148,7 +151,9 @@ def test_editor_who_may_not_send_can_neither_send_nor_change_a_scheduled_issue(
 def test_communication_officer_tests_sends_and_cancels_without_seeing_addresses(staff_client, draft, press):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
     assert "Un test a été préparé" in press_button(officer, draft, "test", test_to="a@exemple.invalid").text
-    officer.post(f"/admin/lettres/{draft.pk}/envoi/?recipients={press.pk}")
+    assert "Vos rôles" in officer.post(f"/admin/lettres/{draft.pk}/envoi/?recipients={press.pk}").text
+    create_preference(create_contact("reader"), draft.newsletter, True)
+    officer.post(f"/admin/lettres/{draft.pk}/envoi/?recipients=subscribers")
     campaign = Campaign.objects.get(state="sending")
     for path in ("", f"inspect/{campaign.pk}/", f"destinataires/{campaign.pk}/"):
         assert officer.get(f"/admin/campaign/{path}").status_code != 200
@@ -209,25 +214,14 @@ def test_boxes_start_from_the_schedule_and_offer_only_the_lists_of_the_newslette
     assert issue_sending(draft, request)["form"].initial["recipients"] == ["subscribers"]
     tomorrow = timezone.now() + timedelta(days=1)
     for lists in ([], ["subscribers"]):
-        send_issue(issue=draft, segments=[press], lists=lists, scheduled_at=tomorrow)
+        send_issue(issue=draft, saved_lists=[press], user=get_sender(), lists=lists, scheduled_at=tomorrow)
         assert issue_sending(draft, request)["form"].initial["recipients"] == [*lists, press.pk]
-    assert SendingForm({"recipients": ["subscribers"]}, newsletter=draft.newsletter).is_valid()
-    assert not SendingForm({"recipients": ["network"]}, newsletter=draft.newsletter).is_valid()
-
-
-def test_upgrade_names_the_lists_that_each_campaign_reached(issue, press):
-    migration = import_module("newsletter.sending.migrations.0002_campaign_lists")
-    Campaign.objects.create(issue=issue, state="sent").segments.add(press)
-    Campaign.objects.create(issue=issue, state="scheduled")
-    for settings, lists in [
-        ({"legal_basis": "mission"}, ["subscribers"]),
-        ({"legal_basis": "consent"}, ["subscribers", "consenting"]),
-        ({"is_for_crises": True}, ["subscribers", "network"]),
-    ]:
-        Newsletter.objects.update(**settings)
-        migration.name_implied_lists(apps, None)
-        stored = dict(Campaign.objects.values_list("state", "lists"))
-        assert stored == {"sent": ["subscribers"], "scheduled": lists}
+    assert SendingForm(
+        {"recipients": ["subscribers"]}, newsletter=draft.newsletter, user=request.user
+    ).is_valid()
+    assert not SendingForm(
+        {"recipients": ["network"]}, newsletter=draft.newsletter, user=request.user
+    ).is_valid()
 
 
 def test_recipients_are_those_of_the_hour_of_sending(scheduled, manager_client):
@@ -274,7 +268,7 @@ def test_label_of_a_tracked_link_keeps_its_exponent(scheduled):
 
 def test_clicks_are_counted_by_link_and_identify_nobody(draft, press, news, sink, settings, tmp_path):
     settings.DATA_DIR = tmp_path
-    campaign = send_issue(issue=draft, segments=[press])
+    campaign = send_issue(issue=draft, saved_lists=[press], user=get_sender())
     drain(newsletter_queue)
     first, second = (
         re.findall(r'/lettre/lien/[^"]+', read(raw).get_body(("html",)).get_content()) for raw in sink.taken

@@ -11,6 +11,7 @@ from newsletter.sending.rules import CampaignAction
 from newsletter.sending.services.campaign_actions import apply_campaign_action
 from newsletter.sending.services.preparing import prepare_campaign
 from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
+from tests.newsletter.saved_lists import get_sender
 
 pytestmark = pytest.mark.django_db
 
@@ -20,7 +21,7 @@ def dead(issue, press, settings, tmp_path):
     """Return the journal and keys of a dead sender that claimed six messages and started four."""
     settings.DATA_DIR = tmp_path
     create_press_contacts(*(f"p{number}@chu.invalid" for number in range(6)))
-    create_approved_mailing(prepare_campaign(issue=issue, segments=[press]))
+    create_approved_mailing(prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()))
     sender_journal = journal.SenderJournal(newsletter_queue.name, "mort")
     keys = [delivery.pk for delivery in newsletter_queue.claim("mort", 6)]
     newsletter_queue.mark_sending("mort", keys[:4])

@@ -7,7 +7,7 @@ import pytest
 
 from association.people.models import Person, PersonEmail
 from cms.core.errors import BusinessRuleError
-from newsletter.audiences.models import Segment, address_hash
+from newsletter.audiences.models import address_hash
 from newsletter.audiences.services import recipients
 from newsletter.audiences.services.recipients import OPTED_OUT, Recipient
 from newsletter.audiences.services.suppression_list import suppress
@@ -27,6 +27,7 @@ from tests.newsletter.audiences.factories import (
     create_preference,
     get_past_time,
 )
+from tests.newsletter.saved_lists import add_list, create_list
 from tests.public_site import add_page
 from tests.shared_fixtures import shared_fixture
 
@@ -171,8 +172,7 @@ def test_campaign_has_started_once_approved_unless_it_is_scheduled_or_was_cancel
 
 def resume(campaign):
     """Select again, among all people, those whom a paused campaign has not reached."""
-    lines = [{"join": "except", "is": "profession", "of": []}]
-    campaign.segments.add(Segment.objects.create(name="Tous", lines=lines))
+    add_list(campaign, create_list(name="Tous"))
     reselect_waiting_recipients(campaign)
 
 

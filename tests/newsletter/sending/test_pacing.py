@@ -28,6 +28,7 @@ from newsletter.sending.services.campaign_actions import (
 from newsletter.sending.services.preparing import prepare_campaign
 from tests.cms.mail.provider import run_provider
 from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
+from tests.newsletter.saved_lists import get_sender
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.django_db
@@ -39,7 +40,9 @@ def mailing(issue, press):
 
     def make(*domains, user=None):
         create_press_contacts(*(f"p{number}@{domain}" for number, domain in enumerate(domains)))
-        return create_approved_mailing(prepare_campaign(issue=issue, segments=[press]), user)
+        return create_approved_mailing(
+            prepare_campaign(issue=issue, saved_lists=[press], user=get_sender()), user
+        )
 
     return make
 
@@ -48,11 +51,12 @@ def mailing(issue, press):
 def scheduled(issue, press):
     """Return a mailing scheduled to start in two hours."""
     create_press_contacts("p@chu.invalid")
-    campaign = prepare_campaign(issue=issue, segments=[press], lists=["subscribers"])
+    campaign = prepare_campaign(issue=issue, saved_lists=[press], user=get_sender(), lists=["subscribers"])
     later = timezone.now() + timedelta(hours=2)
     return apply_campaign_action(
         campaign=campaign,
         action=CampaignAction.SCHEDULE,
+        user=get_sender(),
         scheduled_at=later,
     )
 

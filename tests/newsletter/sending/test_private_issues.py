@@ -21,6 +21,7 @@ from newsletter.sending.services.campaign_actions import send_issue, start_due_c
 from tests.factories import UserFactory
 from tests.newsletter.audiences.factories import create_contact, create_preference
 from tests.newsletter.conftest import create_press_contacts
+from tests.newsletter.saved_lists import get_sender
 from tests.public_site import create_document, create_image, get_exposure, restrict_to_signed_in
 from tests.shared_fixtures import shared_fixture
 
@@ -52,7 +53,7 @@ def test_only_the_subscribers_of_an_open_newsletter_make_an_issue_public(is_open
 
 
 def test_issue_for_a_few_is_read_only_through_the_link_of_its_email(client, site, draft, press):
-    campaign = send_issue(issue=draft, segments=[press])
+    campaign = send_issue(issue=draft, saved_lists=[press], user=get_sender())
     index = site.newsletter_index.url
     archive = f"{index}archives/{draft.newsletter.slug}/"
     for url in (index, archive, f"{index}flux.rss", "/sitemap.xml", "/api/v2/pages/"):
@@ -75,7 +76,7 @@ def test_files_of_a_private_issue_open_only_from_its_email(draft, press, rf):
     draft.picture = create_image()
     draft.body = [("documents", {"title": "À lire", "documents": [document]})]
     draft.save_revision()
-    campaign = send_issue(issue=reload(draft), segments=[press])
+    campaign = send_issue(issue=reload(draft), saved_lists=[press], user=get_sender())
     urls = re.findall(r'/(?:media|documents)/[^\s"]+', unescape(campaign.html))
     for file in (draft.picture, document):
         assert get_exposure(file) == "private"
@@ -88,7 +89,7 @@ def test_private_issue_is_published_only_by_sending_it_to_the_subscribers(draft,
         with pytest.raises(PublishPagePermissionError, match="n’est publié que"):
             reload(draft).get_latest_revision().publish(user=user)
         if not Campaign.objects.exists():
-            send_issue(issue=draft, segments=[press])
+            send_issue(issue=draft, saved_lists=[press], user=get_sender())
     Campaign.objects.update(state="sent")
     send_issue(issue=reload(draft), lists=["subscribers"])
     assert reload(draft).live
@@ -100,7 +101,7 @@ def test_private_issue_is_published_only_by_sending_it_to_the_subscribers(draft,
 def test_private_sending_does_not_publish_the_draft_of_a_live_issue(issue, draft, press):
     issue.title = TITLE
     issue.save_revision()
-    assert send_issue(issue=reload(issue), segments=[press]).subject == TITLE
+    assert send_issue(issue=reload(issue), saved_lists=[press], user=get_sender()).subject == TITLE
     assert reload(issue).title != TITLE
 
 
@@ -118,12 +119,12 @@ def test_newsletter_must_be_open_both_when_scheduled_and_when_sent(client, draft
 
 def test_content_of_a_private_issue_is_not_suggested_again_to_its_readers(issue, draft, press, news):
     IssuePage.objects.filter(pk=issue.pk).delete()
-    send_issue(issue=draft, segments=[press]).deliveries.update(state="accepted")
+    send_issue(issue=draft, saved_lists=[press], user=get_sender()).deliveries.update(state="accepted")
     assert news not in find_new_content(duplicate_issue(issue=reload(draft), title="Mai")).pages
 
 
 def test_back_office_shows_that_an_issue_left_privately(manager_client, draft, press):
-    campaign = send_issue(issue=draft, segments=[press])
+    campaign = send_issue(issue=draft, saved_lists=[press], user=get_sender())
     editor = manager_client.get(reverse("wagtailadmin_pages:edit", args=[draft.pk]))
     assert campaign.private_url in editor.text
     assert "hors du site" in manager_client.get(draft.newsletter.get_backoffice_url()).text
@@ -147,7 +148,7 @@ def upgrade():
 @pytest.mark.parametrize(
     ("case", "stays_live"),
     [
-        ("segment", False),
+        ("list", False),
         ("closed newsletter", False),
         ("alert to the press", False),
         ("subscribers", True),
@@ -157,7 +158,7 @@ def upgrade():
     ],
 )
 def test_upgrade_withdraws_the_issues_sent_to_a_few_and_keeps_their_links(client, issue, case, stays_live):
-    lists = {"segment": [], "published by hand": [], "restricted": []}.get(case, ["subscribers"])
+    lists = {"list": [], "published by hand": [], "restricted": []}.get(case, ["subscribers"])
     released_at = reload(issue).first_published_at
     if case == "published by hand":
         released_at += timedelta(hours=1)

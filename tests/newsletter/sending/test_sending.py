@@ -18,7 +18,7 @@ from cms.mail.models import Message
 from cms.mail.sender import QueueSender, drain
 from cms.mail.transports import ServerUnreachableError
 from cms.privacy.retention import get_retention_rules
-from newsletter.audiences.models import Segment, SubscriptionPreference
+from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.suppression_list import suppress
 from newsletter.issues.models import IssuePage
@@ -30,6 +30,7 @@ from newsletter.sending.services.campaign_actions import apply_campaign_action
 from newsletter.sending.services.preparing import prepare_campaign
 from tests import factories
 from tests.newsletter.conftest import create_approved_mailing, create_press_contacts
+from tests.newsletter.saved_lists import create_list, get_sender, having
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
@@ -49,14 +50,13 @@ def readers():
 
 
 @shared_fixture
-def segment(readers):
-    key = str(Profession.objects.get(code="10").pk)
-    return Segment.objects.create(name="Médecins", lines=[{"join": "and", "is": "profession", "of": [key]}])
+def saved_list(readers):
+    return create_list(having("profession", Profession.objects.get(code="10")), name="Médecins")
 
 
 @shared_fixture
-def campaign(issue, segment):
-    return prepare_campaign(issue=issue, segments=[segment])
+def campaign(issue, saved_list):
+    return prepare_campaign(issue=issue, saved_lists=[saved_list], user=get_sender())
 
 
 def send(campaign):
@@ -110,14 +110,16 @@ def test_opt_out_between_preparation_and_sending_prevents_delivery(campaign, sin
 
 def test_opt_out_of_contact_who_became_a_person_since_preparation_prevents_delivery(issue, press, sink):
     create_press_contacts("lea@presse.invalid")
-    campaign = prepare_campaign(issue=issue, segments=[press])
+    campaign = prepare_campaign(issue=issue, saved_lists=[press], user=get_sender())
     person = factories.create_person(email="lea@presse.invalid")
     record_preference(subscriber=person, newsletter=None, is_subscribed=False, source="link")
     send(campaign)
     assert states(campaign) == {"lea": "excluded"}
 
 
-def test_opt_out_during_preparation_prevents_delivery(issue, segment, sink, readers, newsletter, monkeypatch):
+def test_opt_out_during_preparation_prevents_delivery(
+    issue, saved_list, sink, readers, newsletter, monkeypatch
+):
     def leaving(domains):
         record_preference(
             subscriber=readers[0],
@@ -128,16 +130,16 @@ def test_opt_out_during_preparation_prevents_delivery(issue, segment, sink, read
         return []
 
     monkeypatch.setattr(preparing, "select_first_batch", leaving)
-    campaign = prepare_campaign(issue=issue, segments=[segment])
+    campaign = prepare_campaign(issue=issue, saved_lists=[saved_list], user=get_sender())
     send(campaign)
     assert states(campaign)["pro0"] == "excluded"
 
 
-def test_headers_preserve_accents(issue, segment, sink):
+def test_headers_preserve_accents(issue, saved_list, sink):
     issue.newsletter.name = "Lettre du réseau régional de cancérologie d’Occitanie et de ses partenaires"
     issue.newsletter.reply_to = "lettre@réseau-santé.example"
     issue.newsletter.save()
-    send(prepare_campaign(issue=issue, segments=[segment]))
+    send(prepare_campaign(issue=issue, saved_lists=[saved_list], user=get_sender()))
     headers, _, _ = sink.taken[0].partition(b"\r\n\r\n")
     assert b"\n" not in headers.replace(b"\r\n", b"")
     message = email.message_from_bytes(sink.taken[0], policy=policy.default)
@@ -250,15 +252,15 @@ def test_in_flight_message_of_dead_sender_is_uncertain(campaign, settings):
     assert sorted(states(campaign).values()) == ["queued"] * 4 + ["uncertain"]
 
 
-def test_empty_issue_cannot_be_prepared(issue, segment):
+def test_empty_issue_cannot_be_prepared(issue, saved_list):
     issue.body = []
     with pytest.raises(BusinessRuleError, match="La newsletter est vide"):
-        prepare_campaign(issue=issue, segments=[segment])
+        prepare_campaign(issue=issue, saved_lists=[saved_list], user=get_sender())
 
 
-def test_issue_with_unfinished_mailing_cannot_be_prepared_again(issue, segment, campaign):
+def test_issue_with_unfinished_mailing_cannot_be_prepared_again(issue, saved_list, campaign):
     with pytest.raises(BusinessRuleError, match="n’est pas terminé"):
-        prepare_campaign(issue=issue, segments=[segment])
+        prepare_campaign(issue=issue, saved_lists=[saved_list], user=get_sender())
     assert Campaign.objects.count() == 1
 
 

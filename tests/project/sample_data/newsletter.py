@@ -3,7 +3,7 @@
 from django.utils import timezone
 
 from cms.site.pages.models import HomePage
-from newsletter.audiences.models import Contact, Segment, SubscriptionPreference, Suppression
+from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services import links
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.suppression_list import suppress
@@ -34,7 +34,6 @@ def populate(canary):
         is_subscribed=True,
         source=SubscriptionPreference.Source.FORM,
     )
-    Segment.objects.create(name="Un segment", contacts=["press"])
     suppress(address="parti@exemple.invalid", reason="gone", evidence=f"{canary} courrier")
     RateLimit.objects.create(domains="fournisseur.invalid", per_minute=60)
     store_links(prepare_campaign(issue=issue))
@@ -51,7 +50,6 @@ URL_PARAMETERS = {
     ("/admin/lettres/demande/", "pk"): lambda: Contact.objects.get().pk,
     ("/admin/newsletter/", "pk"): lambda: Newsletter.objects.get().pk,
     ("/admin/campaign/", "pk"): lambda: Campaign.objects.get().pk,
-    ("/admin/segment/", "pk"): lambda: Segment.objects.get().pk,
     ("/admin/contact/", "pk"): lambda: Contact.objects.get().pk,
     ("/admin/subscriptionpreference/", "pk"): lambda: SubscriptionPreference.objects.first().pk,
     ("/admin/suppression/", "pk"): lambda: Suppression.objects.get().pk,

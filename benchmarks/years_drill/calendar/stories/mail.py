@@ -6,14 +6,13 @@ from datetime import timedelta
 
 from association.membership.models import Membership
 from benchmarks.years_drill.calendar.network import get_representatives
-from benchmarks.years_drill.calendar.newsletters import write_issue
+from benchmarks.years_drill.calendar.newsletters import get_recipient_keys, write_issue
 from benchmarks.years_drill.calendar.steps import hand_over
 from benchmarks.years_drill.engine import Drill
 from benchmarks.years_drill.pages import url
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from cms.mail.transports import ConnectionInterruptedError, MessageRefusedError, RecipientRefusedError
-from newsletter.audiences.models import Segment
 from newsletter.issues.models import IssuePage
 from newsletter.sending.models import Campaign
 
@@ -63,7 +62,7 @@ def interrupt_issue(drill: Drill) -> None:
 
 
 def _send(drill: Drill, issue: IssuePage, **query: str) -> Campaign:
-    path = url("issue_send", issue, recipients=["subscribers", Segment.objects.earliest("pk").pk], **query)
+    path = url("issue_send", issue, recipients=get_recipient_keys(), **query)
     drill.as_role(Role.NEWSLETTER_MANAGER).submit(path)
     return Campaign.objects.filter(issue=issue).latest("pk")
 

@@ -1,6 +1,9 @@
 """Views that announce, update and end a crisis. An announcement has a form, then a preview to confirm."""
 
+from dataclasses import replace
+
 from django import forms
+from django.http import QueryDict
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.html import strip_tags
@@ -43,21 +46,33 @@ class AnnouncementForm(forms.Form):
         label="Destinataires de l’e-mail", required=False, widget=forms.CheckboxSelectMultiple
     )
 
-    def __init__(self, *args, **kwargs):
+    def __init__(self, *args, user, **kwargs):
         super().__init__(*args, **kwargs)
         audiences = crisis_kit.collect_from_parts("get_audiences")
         self.fields["audiences"].choices = [
             (audience.key, f"{audience.label} ({format_thousands(audience.count)})") for audience in audiences
         ]
         self.initial["audiences"] = [audience.key for audience in audiences if audience.is_default]
+        self.user = user
+        self.list_fields = dict(
+            crisis_kit.collect_from_parts("get_list_fields", user, self.data or QueryDict())
+        )
+        self.fields |= self.list_fields
 
-    def clean_audiences(self):
-        audiences = tuple(self.cleaned_data["audiences"])
-        if not self.cleaned_data["send_email"]:
-            return ()
-        if not audiences:
-            raise forms.ValidationError("Cochez au moins un groupe de destinataires.")
-        return audiences
+    def clean(self):
+        data = super().clean()
+        has_recipients = data.get("audiences") or data.get("saved_lists")
+        if data.get("send_email") and not (has_recipients or self.has_error("saved_lists")):
+            self.add_error("audiences", "Cochez au moins un groupe de destinataires.")
+        return data
+
+    def get_announcement(self) -> Announcement:
+        data = self.cleaned_data
+        announcement = Announcement(data["title"], data["message"], data["text"], author=self.user)
+        if not data["send_email"]:
+            return announcement
+        lists = {name: tuple(field.get_lists(data[name])) for name, field in self.list_fields.items()}
+        return replace(announcement, audiences=tuple(data["audiences"]), **lists)
 
     def clean_text(self):
         """Return an empty string for the empty paragraph that a blank rich text editor submits."""
@@ -78,6 +93,9 @@ class AnnouncementMixin:
     def get_initial(self):
         return vars(services.get_current_announcement(self.object)) if self.object else {}
 
+    def get_form_kwargs(self):
+        return super().get_form_kwargs() | {"user": self.request.user}
+
     def post(self, request, *args, **kwargs):
         if "correct" in request.POST:
             return self.render_to_response(self.get_context_data())
@@ -85,8 +103,7 @@ class AnnouncementMixin:
 
     @shows_refusal_on_form
     def form_valid(self, form):
-        data = form.cleaned_data
-        self.announcement = Announcement(data["title"], data["message"], data["text"], data["audiences"])
+        self.announcement = form.get_announcement()
         if "seen" in self.request.POST:
             return super().form_valid(form)
         return self.render_to_response(self.get_context_data(form=form))

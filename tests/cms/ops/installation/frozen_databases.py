@@ -21,7 +21,7 @@ from cms.documents.kinds import issued_kinds
 from cms.documents.models import IssuedDocument
 from cms.ops.backup import safety_copy
 from cms.ops.backup.services import check_archive, list_archives
-from tests.cms.ops.installation import contents, sql_dumps
+from tests.cms.ops.installation import contents, frozen_segments, sql_dumps
 from tests.cms.ops.installation.releases import RELEASED_DIR
 
 ISSUED_FILE_COLUMNS = {
@@ -53,6 +53,8 @@ def freeze(version: str) -> None:
 def check_upgrade(version: str, report_path: str, *labels: str) -> None:
     """Load a frozen database and upgrade it, report its schema and some rows, then open its pages."""
     sql_dumps.load(lzma.decompress(get_path(version).read_bytes()).decode())
+    if version == frozen_segments.VERSION:
+        frozen_segments.load()
     former_files = list_issued_files()
     call_command("prepare")
     check_issued_documents(former_files)
@@ -64,6 +66,8 @@ def check_upgrade(version: str, report_path: str, *labels: str) -> None:
     assert [row for row in ContentType.objects.all() if row.model_class() is None] == []
     report = {"definitions": contents.list_definitions(), "rows": contents.list_rows(labels)}
     Path(report_path).write_text(json.dumps(report))
+    if version == frozen_segments.VERSION:
+        frozen_segments.check_conversion()
     check_pages()
 
 

@@ -8,8 +8,8 @@ from django.db import connection
 from tests.cms.ops.installation import contents, releases
 
 VERSIONS = {"1.0.0"} | {path.name.partition("-")[0] for path in releases.RELEASED_DIR.glob("*.sql.xz")}
-#: What the frozen sites changed by being used: their pages and collections, and the text of their charter.
-EDITED_MODELS = ("wagtailcore.", "charter.CharterText", "charter.Commitment")
+#: What the frozen sites changed by being used: their pages, collections, segments and charter.
+EDITED_MODELS = ("wagtailcore.", "charter.CharterText", "charter.Commitment", "backoffice.SavedList")
 ARCHIVES = [f"{version}-{connection.vendor}" for version in sorted(VERSIONS | {"between"})]
 
 
