@@ -16,6 +16,7 @@ class BackofficeConfig(AppConfig):
         from cms.backoffice import alphabetical_order, collection_logging, fields, notifications
         from cms.backoffice import checks as checks  # The import registers the system checks.
         from cms.core import discovery
+        from cms.ops.backup import excluded_data
 
         # This comes first, because it applies only to the forms that are defined afterwards.
         register_form_field_override(
@@ -27,6 +28,10 @@ class BackofficeConfig(AppConfig):
         discovery.autodiscover()
         collection_logging.connect_signals()
         notifications.connect_notifiers()
+        # A restored run would do again what it has done since the backup, such as sending invitations.
+        excluded_data.exclude_table("backoffice_listactionrun")
+        excluded_data.exclude_table("backoffice_listactionline")
+        excluded_data.exclude_folder("private", "list-actions")
 
 
 class StaffUsersConfig(WagtailUsersAppConfig):

@@ -144,6 +144,8 @@ class ListActionRun(models.Model):
     error = models.TextField("erreur", blank=True)
     file = models.FileField("fichier", upload_to="list-actions/", storage=private_storage, blank=True)
     file_name = models.CharField("nom du fichier", max_length=255, blank=True)
+    #: All the permissions with which the file was made. Its columns depend on them.
+    file_permissions = models.JSONField("droits du fichier", default=list)
 
     wagtail_reference_index_ignore = True
 

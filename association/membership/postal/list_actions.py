@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import batched
 from math import ceil
 from typing import Any
@@ -128,7 +128,8 @@ class PrintLetters(PrintAction):
         page_count = len(documents.render_letter_preview(letter, recipients[0]))
         batches = batched(recipients, MAX_PAGES_PER_FILE // page_count, strict=False)
         files = [documents.render_letters(letter, batch) for batch in batches]
-        record_printed_letter(
+        record = partial(
+            record_printed_letter,
             subject=letter.subject,
             text=letter.signed_text,
             person_ids={row.person.pk for row in recipients if row.person},
@@ -137,9 +138,9 @@ class PrintLetters(PrintAction):
         )
         name = f"Courriers {today():%Y-%m-%d}"
         if len(files) == 1:
-            return ActionFile(f"{name}.pdf", files[0])
+            return ActionFile(f"{name}.pdf", files[0], on_stored=record)
         numbered = [(f"{name} ({rank:02}).pdf", content) for rank, content in enumerate(files, 1)]
-        return ActionFile(f"{name}.zip", build_zip(numbered, with_manifest=False))
+        return ActionFile(f"{name}.zip", build_zip(numbered, with_manifest=False), on_stored=record)
 
 
 @register("person", "organisation")

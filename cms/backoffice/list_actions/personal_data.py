@@ -2,6 +2,8 @@
 
 from django.db.models import Q, QuerySet
 
+from cms.backoffice.list_actions.registry import find_list_action
+from cms.backoffice.list_actions.runs import stop_run
 from cms.backoffice.models import ListActionLine, ListActionRun
 from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.privacy.mentions import Mentions
@@ -10,6 +12,7 @@ from cms.privacy.table_policies import Erasure, declare_table
 
 PURPOSE = "Rendre compte d’une action faite sur une liste à la personne qui l’a lancée"
 RETENTION = "Sept jours"
+STOPPED_MESSAGE = "Des données personnelles ont été effacées entre-temps. Relancez l’action."
 
 
 def find_lines(subject: Subject) -> QuerySet[ListActionLine]:
@@ -23,8 +26,19 @@ def find_lines(subject: Subject) -> QuerySet[ListActionLine]:
 
 
 def erase_lines(lines: QuerySet[ListActionLine], subject: Subject) -> None:
-    """Delete some lines, and the files that were made from them."""
-    for run in ListActionRun.objects.filter(pk__in=lines.values("run")).exclude(file=""):
+    """Delete some lines, and the files that may cite the person, even those that are being made.
+
+    A column of any file may cite them, such as an organisation's representative. The nightly purge reaches
+    only people who hold nothing, so it spares the files in which they have no line.
+    """
+    runs = ListActionRun.objects.all()
+    if subject.is_purge:
+        runs = runs.filter(pk__in=lines.values("run"))
+    for run in runs.filter(finished_at=None):
+        action = find_list_action(run.list_name, run.slug)
+        if action and action.makes_file():
+            stop_run(run_id=run.pk, reason=STOPPED_MESSAGE)
+    for run in runs.exclude(file=""):
         run.file = ""
         run.save(update_fields=["file"])
     lines.delete()

@@ -60,6 +60,8 @@ class ActionFile:
 
     name: str
     content: bytes
+    #: What to record once the file is stored, in the same transaction. A run that was stopped skips it.
+    on_stored: Callable[[], object] | None = None
 
 
 @dataclass(frozen=True)
@@ -151,6 +153,10 @@ class ListAction:
     @property
     def acts_on_each(self) -> bool:
         return type(self).perform is not ListAction.perform
+
+    @classmethod
+    def makes_file(cls) -> bool:
+        return cls.build_file is not ListAction.build_file
 
 
 _actions: dict[str, dict[str, type[ListAction]]] = defaultdict(dict)

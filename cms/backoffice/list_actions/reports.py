@@ -26,13 +26,14 @@ from cms.backoffice.models import ListActionLine, ListActionRun
 from cms.backoffice.private_files import NO_STORE_HEADERS, stored_file_response
 from cms.backoffice.views.base import AuthenticatedRequest
 from cms.backoffice.views.bulk import INITIAL_PREFIX, RUN_PARAM
-from cms.core.errors import BusinessRuleError, get_refusal
+from cms.core.errors import BusinessRuleError
 from cms.security.export_counts import get_export_counter
 
 State = ListActionLine.State
 
 LINES_PER_PAGE = 200
 RUNS_TITLE = "Mes dernières actions"
+LOST_RIGHTS_MESSAGE = "Vos rôles ou les modules activés ont changé depuis ce fichier. Relancez l’action."
 
 
 class RunListView(WagtailAdminTemplateMixin, TemplateView):
@@ -112,9 +113,13 @@ class RunView(WagtailAdminTemplateMixin, TemplateView):
             "page": page,
             "lines": [describe_line(line) for line in page],
             "undo_button": self.get_undo_button() if State.DONE in counts else None,
-            # The security log reads the filters of an export from its address.
-            "file_url": reverse("list_action_file", args=[run.pk], query=run.parameters),
+            "file_url": reverse("list_action_file", args=[run.pk], query=get_file_query(run)),
         }
+
+
+def get_file_query(run: ListActionRun) -> dict[str, list[str]]:
+    """Return the query string of a run's file, from which the security log reads what was exported."""
+    return {"list": [run.list_name], "action": [run.slug], **run.parameters}
 
 
 def describe_line(line: ListActionLine) -> Line:
@@ -126,7 +131,7 @@ def describe_line(line: ListActionLine) -> Line:
 
 
 class RunFileView(RunView):
-    """The download of a run's file, while its author may still do the action."""
+    """The download of a run's file, while its author has all the rights with which it was made."""
 
     http_method_names = ["get", "head"]
 
@@ -134,9 +139,12 @@ class RunFileView(RunView):
         run = self.run
         if not run.file:
             raise Http404
-        if refusal := get_refusal(load_action, run):
-            messages.error(request, refusal)
+        if not self.request.user.has_perms(run.file_permissions):
+            messages.error(request, LOST_RIGHTS_MESSAGE)
             return redirect(run.get_backoffice_url())
+        query = get_file_query(run)
+        if dict(request.GET.lists()) != query:
+            return redirect(reverse("list_action_file", args=[run.pk], query=query))
         get_export_counter().add_opaque_rows(run.lines.filter(state=State.DONE).count())
         content_type = mimetypes.guess_type(run.file_name)[0] or "application/octet-stream"
         return stored_file_response(run.file, run.file_name, content_type, **NO_STORE_HEADERS)

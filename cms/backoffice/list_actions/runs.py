@@ -17,7 +17,7 @@ from uuid import uuid4
 from django.contrib.contenttypes.models import ContentType
 from django.core.exceptions import ObjectDoesNotExist
 from django.core.files.base import ContentFile
-from django.db import IntegrityError, transaction
+from django.db import IntegrityError, InterfaceError, OperationalError, transaction
 from django.db.models import Model
 from django.http import QueryDict
 from django.tasks import task
@@ -172,6 +172,8 @@ def advance_run(run_id: int) -> None:
                 advance_run.enqueue(run_id)
     except BusinessRuleError as error:
         stop_run(run_id=run_id, reason=str(error))
+    except InterfaceError, OperationalError:
+        raise  # The database failed, not the action: the worker takes the run up again.
     except Exception:
         stop_run(run_id=run_id, reason=UNEXPECTED_ERROR_MESSAGE)
         raise
@@ -195,17 +197,22 @@ def _perform_pending_lines(run: ListActionRun, action: ListAction) -> bool:
     return True
 
 
+@transaction.atomic
 def _perform_line(action: ListAction, line_id: int, key: int) -> None:
+    """Act on a line, unless another process has. It stays locked until its outcome is written."""
     pending = ListActionLine.objects.filter(pk=line_id, state=State.PENDING, run__finished_at=None)
+    if not pending.select_for_update(of=("self",)).first():
+        return
+    line = ListActionLine.objects.filter(pk=line_id)
     try:
         with transaction.atomic():
-            if pending.select_for_update(of=("self",)).first():
-                pending.update(state=State.DONE)
-                action.perform(key)
+            action.perform(key)
     except BusinessRuleError as error:
-        pending.update(state=State.LEFT_OUT, message=str(error))
+        line.update(state=State.LEFT_OUT, message=str(error))
     except ObjectDoesNotExist:
-        pending.update(state=State.LEFT_OUT, message=DELETED_MESSAGE)
+        line.update(state=State.LEFT_OUT, message=DELETED_MESSAGE)
+    else:
+        line.update(state=State.DONE)
 
 
 def _finish(run: ListActionRun, action: ListAction) -> None:
@@ -216,7 +223,10 @@ def _finish(run: ListActionRun, action: ListAction) -> None:
         if locked is None:
             return
         if file:
+            if file.on_stored:
+                file.on_stored()
             locked.file_name = file.name
+            locked.file_permissions = sorted(filter(run.user.has_perm, run.user.get_all_permissions()))
             stored_name = f"{uuid4().hex}{PurePath(file.name).suffix}"
             locked.file.save(stored_name, ContentFile(file.content), save=False)
         locked.lines.filter(state=State.PENDING).update(state=State.DONE)

@@ -183,9 +183,8 @@ class PreviewedActionView(ListActionView):
         if previewed == preview.digest and preview.accepted:
             return self.start(preview)
         if previewed:
-            if run := ListActionRun.objects.filter(
-                token=self.token
-            ).first():  # The first click changed the list.
+            # The first of two clicks may be what changed the list.
+            if run := ListActionRun.objects.filter(token=self.token).first():
                 return redirect(run.get_backoffice_url())
             form.add_error(None, STALE_PREVIEW_MESSAGE)
         return self.render_preview(form, preview)

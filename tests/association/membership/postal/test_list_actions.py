@@ -14,10 +14,13 @@ from association.membership.postal import list_actions
 from association.membership.postal.forms import LabelsForm
 from association.organisations.models import Organisation
 from association.people.models import Person
+from cms.backoffice.list_actions import runs
+from cms.backoffice.list_actions.registry import ActionFile
 from cms.backoffice.models import SavedList
 from cms.backoffice.roles import Role
 from cms.backoffice.saved_lists.opening import open_list
 from cms.core.errors import BusinessRuleError
+from tests.cms.backoffice.list_actions.helpers import run_action, run_queued_tasks
 from tests.effects import record_effects
 from tests.factories import OrganisationFactory, PersonFactory, create_affiliation, create_representative
 
@@ -36,7 +39,8 @@ def read(file):
     return " ".join(page.extract_text() for page in PdfReader(BytesIO(file.content)).pages)
 
 
-def test_letter_is_noted_on_the_records_once_it_is_made(create_staff_user):
+def test_letter_is_noted_on_the_records_once_it_is_made(create_staff_user, monkeypatch, empty_storages):
+    monkeypatch.setattr(runs, "MAX_INLINE_LINES", 0)
     clinic = OrganisationFactory(street="2 rue Haute")
     holder = create_representative(organisation=clinic).person
     OrganisationFactory()
@@ -45,7 +49,12 @@ def test_letter_is_noted_on_the_records_once_it_is_made(create_staff_user):
     targets = action.get_targets(Organisation.objects.order_by("pk"))
     assert [bool(target.refusal) for target in targets] == [False, True]
     assert (len(action.get_sample_images()), Correspondence.objects.count()) == (1, 0)
-    assert holder.last_name in read(action.build_file([clinic.pk]))
+    run = run_action(user, "organisation", "courriers", LETTER, {"question": ["[]"]})
+    assert run.status_label == "En cours"
+    run_queued_tasks()
+    run.refresh_from_db()
+    assert holder.last_name in read(ActionFile(run.file_name, run.file.read()))
+    run.file.close()
     letter = clinic.correspondence.get()
     assert (letter.kind, letter.people.get()) == ("printed", holder)
     assert letter.plain_text == "Bonne année.\n\nPaul Roy"
@@ -96,6 +105,9 @@ def test_long_mailing_is_an_archive_with_one_trace(create_staff_user, monkeypatc
     monkeypatch.setattr(list_actions, "MAX_PAGES_PER_FILE", 2)
     user = create_staff_user(Role.TRAINING_MANAGER)
     action = build_action(list_actions.PrintLetters, "organisation", user, LETTER)
-    archive = ZipFile(BytesIO(action.build_file([clinic.pk for clinic in clinics]).content))
+    file = action.build_file([clinic.pk for clinic in clinics])
+    archive = ZipFile(BytesIO(file.content))
     assert [len(PdfReader(archive.open(name)).pages) for name in archive.namelist()] == [2, 1]
+    assert not Correspondence.objects.exists()  # The run may have been stopped meanwhile.
+    file.on_stored()
     assert Correspondence.objects.get().organisations.count() == 3

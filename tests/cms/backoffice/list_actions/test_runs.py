@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.db import OperationalError
 from django_tasks_db.models import DBTaskResult
 
 from association.custom_fields import services
@@ -14,6 +15,8 @@ from cms.backoffice.list_actions import runs
 from cms.backoffice.models import ListActionLine, ListActionRun
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
+from cms.ops.backup import excluded_data
+from cms.security.models import SecurityEvent
 from tests import factories
 from tests.clock import advance_clock
 from tests.cms.backoffice.list_actions.helpers import read_lines, run_action, run_queued_tasks
@@ -152,6 +155,17 @@ def test_unexpected_error_stops_the_run(queued_run, monkeypatch):
     assert ListActionRun.objects.get().error == runs.UNEXPECTED_ERROR_MESSAGE
 
 
+def test_failure_of_the_database_leaves_the_run_to_be_resumed(queued_run, tag, monkeypatch):
+    def fail(action, key):
+        raise OperationalError("database is locked")
+
+    with monkeypatch.context() as patch, pytest.raises(OperationalError):
+        patch.setattr(AddTag, "perform", fail)
+        run_queued_tasks()
+    runs.advance_run.call(queued_run.pk)
+    assert count_tagged(tag) == 3
+
+
 def test_export_keeps_the_confirmed_rows_and_goes_with_an_erasure(user, people, monkeypatch, empty_storages):
     monkeypatch.setattr(runs, "MAX_INLINE_LINES", 2)
     run = run_action(user, "person", "exporter", {"format": "csv", "shown": "on"}, LISTED)
@@ -167,6 +181,41 @@ def test_export_keeps_the_confirmed_rows_and_goes_with_an_erasure(user, people, 
         erase_person(person=people[0])
     assert list(read_lines(run)) == ["Bea Zed", "Cyd Zed"]
     assert not storage.exists(name)
+
+
+def export_organisations(user):
+    return run_action(user, "organisation", "exporter", {"format": "csv"}, {"question": ["[]"]})
+
+
+def test_erasure_reaches_the_files_that_cite_a_person_in_a_column(user, monkeypatch, empty_storages):
+    person = factories.create_representative().person
+    stored = export_organisations(user)
+    monkeypatch.setattr(runs, "MAX_INLINE_LINES", 0)
+    unfinished = export_organisations(user)
+    erase_person(person=factories.PersonFactory(), is_purge=True)
+    assert ListActionRun.objects.exclude(file="").get() == stored
+    erase_person(person=person)
+    run_queued_tasks()
+    unfinished.refresh_from_db()
+    assert (unfinished.status_label, ListActionRun.objects.exclude(file="").count()) == ("Interrompue", 0)
+
+
+def test_file_is_logged_with_its_list_and_needs_the_rights_that_made_it(
+    user, create_staff_user, client, empty_storages
+):
+    factories.OrganisationFactory()
+    url = f"{export_organisations(user).get_backoffice_url()}fichier/"
+    client.force_login(user)
+    assert client.get(url, follow=True).getvalue()
+    logged = SecurityEvent.objects.get(kind=SecurityEvent.Kind.EXPORTED)
+    assert logged.details["filters"] == {"list": ["organisation"], "action": ["exporter"], "question": ["[]"]}
+    user.groups.set(create_staff_user(Role.TRAINING_MANAGER).groups.all())
+    assert "Relancez l’action" in client.get(url, follow=True).text
+
+
+def test_backups_hold_no_run_that_a_restore_would_do_again():
+    assert {ListActionRun._meta.db_table, ListActionLine._meta.db_table} <= set(excluded_data.excluded_tables)
+    assert ("private", ListActionRun.file.field.upload_to.strip("/")) in excluded_data.excluded_folders
 
 
 def test_runs_are_deleted_after_a_week(tag_all):
