@@ -7,6 +7,5 @@ urlpatterns = [
     path("lettre/lien/", include("newsletter.sending.tracked_links")),
     path("lettre/lire/", include("newsletter.sending.private_issues")),
     path("lettre/avis/", include("newsletter.sending.relay_webhook")),
-    path("lettre/invitations/", include("newsletter.audiences.invitation_opt_out")),
     path("lettre/", include("newsletter.audiences.public")),
 ]

@@ -7,6 +7,7 @@ urlpatterns = [
     path("espace/formation/", include("training.registration.espace.urls")),
     path("", include("training.registration.public.sign_up")),
     path("inscription/commande/", include("training.registration.public.orders")),
+    path("inscription/invitations/", include("training.registration.public.invitation_opt_out")),
     path("inscription/", include("training.registration.public.registration")),
     path("paiement/inscription/", include("training.billing.public")),
     path("presence/", include("training.registration.public.attendance_sheet")),

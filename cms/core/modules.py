@@ -113,12 +113,12 @@ ALWAYS_ON = (
     "association.finance.backoffice.after_restore",
     "newsletter.audiences.public.SubscriptionPreferencesView",
     "newsletter.audiences.public.UnsubscribeView",
-    "newsletter.audiences.invitation_opt_out",
     "knowledge.following.public.UnfollowView",
     "newsletter.sending.private_issues",
     "newsletter.sending.relay_webhook",
     "newsletter.sending.tracked_links",
     "training.registration.public.certificates.VerifyCertificateView",
+    "training.registration.public.invitation_opt_out",
     "care.care_services.services.service_contacts.purge_old_listing_requests",
     "care.entries.services.error_reports.delete_old_error_reports",
 )

@@ -5,12 +5,10 @@ rows that have its hash, whoever they belong to.
 """
 
 from collections import defaultdict
-from datetime import timedelta
 
 from django.db.models import QuerySet
-from django.utils import timezone
 
-from newsletter.audiences.models import SubscriptionPreference, address_hash
+from newsletter.audiences.models import SubscriptionPreference
 
 
 def get_mailbox_opt_outs(
@@ -29,16 +27,3 @@ def get_mailbox_opt_outs(
         else:
             by_newsletter[row.newsletter_id] = row
     return {mailbox: list(by_newsletter.values()) for mailbox, by_newsletter in opt_outs.items()}
-
-
-def opt_out_mailbox(*, address: str) -> None:
-    """Record that a mailbox refuses all mailings, whoever reads it. A repeat within a day adds nothing."""
-    now = timezone.now()
-    opt_out = {
-        "address_hash": address_hash(address),
-        "newsletter": None,
-        "is_subscribed": False,
-        "source": SubscriptionPreference.Source.ONE_CLICK,
-    }
-    if not SubscriptionPreference.objects.filter(**opt_out, at__gt=now - timedelta(days=1)).exists():
-        SubscriptionPreference.objects.create(**opt_out, at=now)

@@ -77,7 +77,7 @@ def get_opt_out_token():
 
 
 URL_PARAMETERS = {
-    ("/lettre/invitations/", "token"): get_opt_out_token,
+    ("/inscription/invitations/", "token"): get_opt_out_token,
     ("/admin/registration/session/", "pk"): lambda: get_session().pk,
     ("/admin/registration/", "pk"): lambda: get_first_registration().pk,
     ("/admin/registration/certificat/", "pk"): lambda: get_first_registration().pk,

@@ -6,9 +6,11 @@ from django.http import QueryDict
 from association.organisations.models import Organisation
 from association.organisations.services.contacts import add_contact
 from association.people.models import Person
+from cms.backoffice.list_actions import runs
 from cms.backoffice.models import SavedList
 from cms.backoffice.roles import Role
 from cms.backoffice.saved_lists.opening import open_list
+from tests.cms.backoffice.list_actions.helpers import read_lines, run_action, run_queued_tasks
 from tests.effects import record_effects
 from tests.factories import OrganisationFactory, create_representative
 from tests.training.factories import create_funder, create_session
@@ -48,6 +50,18 @@ def test_organisation_is_invited_through_its_representative_with_its_corresponde
     assert [address for _, address in effects.emails] == ["aubry@chu.invalid", "secretariat@chu.invalid"]
     with refused("aujourd’hui"):
         action.perform(invited.pk)
+
+
+def test_worker_invites_each_person_once_and_skips_who_registered_meanwhile(session, manager, monkeypatch):
+    monkeypatch.setattr(runs, "MAX_INLINE_LINES", 0)
+    monkeypatch.setattr(runs, "SLICE_SECONDS", -1)
+    _, late, _ = map(create_nurse, ("Aubry", "Blanc", "Colin"))
+    run = run_action(manager, "person", "inviter", {"session": session.pk}, {"q": ["Anne"]})
+    create_seat(session, late)
+    with record_effects() as effects:
+        run_queued_tasks()
+    assert [address for _, address in effects.emails] == ["aubry@chu.invalid", "colin@chu.invalid"]
+    assert "déjà une inscription" in read_lines(run)[str(late)]
 
 
 def test_company_that_the_charter_does_not_name_needs_a_confirmation(session, manager):

@@ -40,7 +40,7 @@ from training.catalogue.availability import get_status
 from training.catalogue.models import CataloguePage, CourseSession
 from training.catalogue.rules import SessionStatus
 from training.catalogue.timetable import format_towns
-from training.registration.services import seats
+from training.registration.services import invitation_refusals, seats
 from training.registration.services.attendance_sheet_link import get_session_trainers
 from training.registration.services.registering import check_open
 
@@ -49,13 +49,13 @@ if TYPE_CHECKING:
 
 INVITATION_KIND = "registration.invitation"
 NOTICE_KIND = "registration.invitation_changed"
-OPTED_OUT = "a refusé les envois du réseau, ou son adresse est bloquée"
+OPTED_OUT = "a refusé les invitations ou les envois du réseau, ou son adresse est bloquée"
 SHARED_MAILBOX = "même adresse qu’une autre ligne, qui reçoit l’invitation"
 UNDELIVERED_STATES = (State.REJECTED, State.CANCELLED)
 
 
 class OptOutLink(PersonalLink[CourseSession]):
-    """The link by which a mailbox that was invited to a session refuses the network's mailings."""
+    """The link by which a mailbox that was invited to a session refuses the next invitations."""
 
     purpose = "registration.opt_out"
     url_name = "invitation_opt_out"
@@ -161,9 +161,9 @@ def _get_record(addressee: Addressee) -> Person | Organisation | None:
 
 
 def _find_opted_out(addressees: Sequence[Addressee]) -> set[Addressee]:
-    """Return those who refuse mailings. The refusal of one person closes the mailbox that they share."""
+    """Return those who refuse invitations or all mailings. One person's refusal closes a shared mailbox."""
     remaining = [addressee for addressee in addressees if addressee.address]
-    closed: set[str] = set()
+    closed = invitation_refusals.find_refusing(addressee.address for addressee in remaining)
     # The registry takes one record for each address, so a shared mailbox takes one round for each of them.
     while remaining:
         firsts = {addressee.address: _get_record(addressee) for addressee in reversed(remaining)}

@@ -10,9 +10,9 @@ from association.people.models import Person
 from cms.core.dated import today
 from cms.core.french import french_date
 from cms.mail.models import Message
-from newsletter.audiences.models import SubscriptionPreference
-from newsletter.audiences.services.mailboxes import opt_out_mailbox
-from newsletter.audiences.services.preferences import record_preference
+from cms.mail.opt_outs import get_opted_out
+from cms.ops.backup.replaced_data import Former
+from newsletter.audiences.services.preferences import get_subscriber_preferences, record_preference
 from newsletter.audiences.services.suppression_list import suppress
 from tests.clock import advance_clock
 from tests.effects import record_effects
@@ -21,7 +21,8 @@ from tests.training.factories import create_course, create_session
 from tests.training.registration.helpers import InlineTask
 from tests.training.rows import create_nurse, create_seat, refused, reload, update
 from training.catalogue.services import cancel_session, update_session_dates
-from training.registration.services import changes, inviting
+from training.registration import carry_over
+from training.registration.services import changes, invitation_refusals, inviting
 
 
 @pytest.fixture(autouse=True)
@@ -104,7 +105,7 @@ def test_each_person_left_out_has_a_reason(event, staff):
     ]
     people, obstacles = zip(*cases, strict=True)
     assert find_obstacles(event, *people) == list(obstacles)
-    with refused("refusé les envois"):
+    with refused("refusé les invitations"):
         invite(event, objector, staff)
 
 
@@ -157,22 +158,29 @@ def test_cancellation_withdraws_unsent_invitations_and_follows_the_others(event,
     assert reload(unsent).state == Message.State.CANCELLED
 
 
-def test_link_of_an_invitation_stops_the_next_ones_by_post_only(
+def test_link_of_an_invitation_stops_invitations_alone_by_post_only(
     event, lesson, staff, client, disable_modules
 ):
     person = create_nurse("Aubry")
     url = invite(event, person, staff).headers["List-Unsubscribe"].strip("<>")
-    assert "Me désinscrire" in client.get(url).text
+    assert "Ne plus recevoir" in client.get(url).text
     assert find_obstacles(lesson, person) == [""]
-    disable_modules("newsletters")
-    assert client.post(url, {"List-Unsubscribe": "One-Click"}).status_code == 200
+    disable_modules("training")
+    assert "de nouveau" in client.post(url, {"List-Unsubscribe": "One-Click"}).text
     assert find_obstacles(lesson, person) == [inviting.OPTED_OUT]
+    assert (get_subscriber_preferences(person), get_opted_out({"aubry@chu.invalid": person})) == ({}, set())
+    client.post(url, {"accepts": ""})
+    assert find_obstacles(lesson, person) == [""]
 
 
-def test_contact_without_a_record_can_opt_out_too(event):
+def test_contact_without_a_record_can_refuse_too_and_a_restore_keeps_it(event):
     contacts = [Addressee(f"{name}@chu.invalid", organisation=OrganisationFactory()) for name in "ab"]
     with record_effects() as effects:
-        for _ in range(2):
-            opt_out_mailbox(address="a@chu.invalid")
-    assert (effects.actions, effects.emails, SubscriptionPreference.objects.count()) == ([], [], 1)
+        for address in ("A@chu.invalid", "a@chu.invalid"):
+            invitation_refusals.refuse_invitations(address=address)
+        former = Former(carry_over.read_refusals(), is_complete=True, made_at=timezone.now())
+        invitation_refusals.accept_invitations(address="a@chu.invalid")
+    assert (effects.actions, effects.emails, len(former.data)) == ([], [], 1)
+    assert inviting.find_obstacles(event, contacts) == ["", ""]
+    carry_over.carry_refusals(former)
     assert inviting.find_obstacles(event, contacts) == [inviting.OPTED_OUT, ""]
