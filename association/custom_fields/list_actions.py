@@ -46,7 +46,7 @@ class TagForm(forms.Form):
         if self.errors:
             return None
         key = self.cleaned_data["tag"]
-        label = self.cleaned_data.get("new_label")
+        label = self.cleaned_data.get("new_label", "")
         if bool(key) == bool(label):
             raise forms.ValidationError("Choisissez une étiquette, ou bien saisissez le nom d’une nouvelle.")
         if key:

@@ -103,7 +103,7 @@ INVOICE_STATES = {
     "unpaid": Case("Impayée", lambda asking: Q(pk__in=select_open(asking).unpaid(asking.on).values("pk"))),
     "late": Case("En retard", lambda asking: Q(pk__in=select_open(asking).late(asking.on).values("pk"))),
     **{
-        state.value: Case(state.label, partial(build_state_filter, state))
+        state.value: Case(str(state.label), partial(build_state_filter, state))
         for state in (InvoiceState.PARTLY, InvoiceState.PAID, InvoiceState.CREDITED, InvoiceState.WRITTEN_OFF)
     },
     "credit_note": Case("Avoir", Q(corrected_invoice__isnull=False)),

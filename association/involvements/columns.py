@@ -11,7 +11,8 @@ from datetime import date, datetime
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any, ClassVar
 
-from django.db.models import Expression, F, Max, QuerySet, Sum
+from django.db.models import F, Max, QuerySet, Sum
+from django.db.models.expressions import Combinable
 from django.utils import timezone
 
 from association.involvements.asking import EVER, NOW, Asking, Period
@@ -87,7 +88,7 @@ class Total(Summary):
         build_amount: Returns the amount of a row, if no field holds it.
     """
 
-    build_amount: Callable[[Asking], Expression] | None = field(default=None, kw_only=True)
+    build_amount: Callable[[Asking], Combinable] | None = field(default=None, kw_only=True)
 
     def select(self, keys: QuerySet[Any], criterion: Criterion, asking: Asking) -> QuerySet[Any]:
         return keys.annotate(cell_value=Sum(self.build_amount(asking) if self.build_amount else self.path))

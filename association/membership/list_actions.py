@@ -30,8 +30,8 @@ class MembershipAction(ListAction):
     order = 200
 
     def get_targets(self, rows: QuerySet) -> Iterator[Target]:
-        current = Membership.objects.open().filter(organisation__in=rows.order_by().values("pk"))
-        current = annotate_missing_signatures(current.select_related("organisation", "application"))
+        memberships = Membership.objects.open().filter(organisation__in=rows.order_by().values("pk"))
+        current = annotate_missing_signatures(memberships.select_related("organisation", "application"))
         by_organisation = {membership.organisation_id: membership for membership in current}
         recipients = signing.get_signing_recipients(membership.organisation for membership in current)
         for organisation in rows:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from copy import copy
 from datetime import date
 from functools import cached_property
-from typing import Any, Self
+from typing import Any, Self, cast
 
 from django.db.models import QuerySet
 from django.http import QueryDict
@@ -86,7 +86,7 @@ class CountingView(RecordIndexView):
         request.GET = self.change_parameters(  # type: ignore[assignment]
             {QUESTION_PARAM: dump_question(question), AS_OF_DATE_PARAM: "" if day == today() else str(day)}
         )
-        view = self.viewset.build_index_view(request)
+        view = cast(Self, self.viewset.build_index_view(request))
         if view.filter_errors:
             raise QuestionError(" ".join(view.filter_errors))
         return view

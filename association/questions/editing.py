@@ -5,6 +5,7 @@ A path gives the rank of a part in each group from the top. The parts of a condi
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from urllib.parse import quote_plus
 
@@ -74,7 +75,8 @@ def add_condition(question: Group, path: Path, condition: Condition) -> tuple[Gr
     """Add a condition that must also hold to the group or the link at a path, and return where it is."""
     holder = get_part(question, path)
     group = get_group(holder)
-    parts = [group, condition] if group.is_any else [*group.parts, condition]
+    former_parts: Sequence[Condition | Group] = [group] if group.is_any else group.parts
+    parts = [*former_parts, condition]
     return replace_part(question, path, _set_group(holder, Group(parts))), (*path, len(parts) - 1)
 
 

@@ -44,7 +44,7 @@ PLACE_PARAMS = ("edit", "beside", "into", "remove")
 STEP_PARAMS = ("criterion", "add", "find")
 
 
-class ConditionView(ViewSetMixin, PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+class ConditionView(ViewSetMixin, PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):  # type: ignore[misc]
     """A page of its own, which questions.js shows beside the list instead."""
 
     model = cast("type[Model]", None)

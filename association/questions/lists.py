@@ -35,7 +35,7 @@ def build_list_url(list_name: str, *parts: Condition | Group, **parameters: obje
     return reverse(f"{list_name}:index", query={QUESTION_PARAM: dump_question(Group(parts)), **parameters})
 
 
-class QuestionIndexView(CountingView, InvolvementColumnsView):
+class QuestionIndexView(CountingView, InvolvementColumnsView):  # type: ignore[misc]
     """The list of people or of organisations, whose address holds a question."""
 
     template_name = "association/questions/index.html"
@@ -50,11 +50,11 @@ class QuestionIndexView(CountingView, InvolvementColumnsView):
         self.own_params = (*self.own_params, *(companions.param for companions in self.companions))
 
     @cached_property
-    def answerer(self) -> Answerer:
+    def answerer(self) -> Answerer:  # type: ignore[override]
         return Answerer(Asking(self.model, self.request.user, get_as_of_date(self.request) or today()))
 
     @cached_property
-    def question(self) -> Group:
+    def question(self) -> Group:  # type: ignore[override]
         """The question of the address. Reading it raises QuestionError if it is malformed."""
         if text := self.request.GET.get(QUESTION_PARAM):
             return load_question(text)
@@ -98,7 +98,7 @@ class QuestionIndexView(CountingView, InvolvementColumnsView):
         return [*self.answer[1], *errors, *super().filter_errors]
 
     @cached_property
-    def all_rows(self) -> QuerySet:
+    def all_rows(self) -> QuerySet:  # type: ignore[override]
         """The ordered rows before the question and the search. Their annotations are slow to build."""
         return self.order_queryset(self.get_base_queryset())
 
@@ -108,7 +108,7 @@ class QuestionIndexView(CountingView, InvolvementColumnsView):
     def filter_queryset(self, queryset: QuerySet) -> QuerySet:
         return super().filter_queryset(queryset).filter(self.answer[0])
 
-    def paginate_queryset(self, queryset: QuerySet, page_size: int) -> tuple[Any, Any, Any, bool]:
+    def paginate_queryset(self, queryset: Any, page_size: int) -> tuple[Any, Any, Any, bool]:
         """Answer the question once, for the keys of the page and for their total, rather than twice."""
         number = self.request.GET.get(self.page_kwarg, "1")
         if self.filter_errors or not (self.question.parts and PAGE_NUMBER_PATTERN.fullmatch(number)):

@@ -97,7 +97,9 @@ class Difficulties(Involvement[Difficulty]):
     label = "Difficultés graves"
     noun = "une difficulté signalée"
     current_words = "grave et à transmettre"
-    past_values = {"severity": sorted(set(Difficulty.Severity) - {Difficulty.Severity.SEVERE})}
+    past_values = {
+        "severity": [str(level) for level in Difficulty.Severity if level != Difficulty.Severity.SEVERE]
+    }
     model = Difficulty
     permissions = ("observatory.view_difficulty", "observatory.change_difficulty")
     topic = Topic.ALERTS

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any
 
 from django.db.models import Model
 from django.http import Http404
@@ -148,7 +149,7 @@ class MembershipRedirectView(PermissionCheckedMixin, View):
 
 
 class MembershipURLFinder(ModelAdminURLFinder):
-    edit_url_name = "membership:inspect"
+    edit_url_name = "membership:inspect"  # type: ignore[assignment]
 
 
 def get_membership_notices(membership: Membership, user: User) -> list[Notice]:
@@ -172,7 +173,7 @@ class MembershipViewSet(ActionViewSet):
     index_url_name = "organisation:index"
     index_label = "Organisations"
     transitions = MEMBERSHIP_ACTION_VIEWS
-    extra_views = [
+    extra_views: Sequence[tuple[str, Any, str]] = [
         ("new/", AddMemberView, "add"),
         ("inspect/<int:pk>/", MembershipRedirectView, "inspect"),
         ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),

@@ -11,7 +11,7 @@ from decimal import Decimal
 from functools import cache
 from typing import TYPE_CHECKING, Any
 
-from django.db.models import F, QuerySet
+from django.db.models import F, Q, QuerySet
 
 from association.finance.customer_accounts import Account
 from association.membership.backoffice.requirements import get_missing_requirements
@@ -33,7 +33,7 @@ SHORT_STATUS_LABELS = {Status.ADMITTED: "À signer", Status.REFUSED: "Refus", St
 
 def select_memberships(on: date | None) -> QuerySet[Membership]:
     """Return the memberships that are known on a day, with `status_on`. That of a row is its first one."""
-    memberships = Membership.objects.with_status(on).filter(status_on__isnull=False)
+    memberships = Membership.objects.with_status(on).filter(Q(status_on__isnull=False))
     return memberships.order_by(F("ended_on").desc(nulls_first=True), "-pk")
 
 
@@ -77,7 +77,7 @@ def get_unpaid_amount(organisation: Any) -> Decimal | None:
 
 get_holder_name = read_representatives(Representative.Kind.HOLDER, "formal_name")
 get_holder_email = read_representatives(Representative.Kind.HOLDER, "preferred_email")
-MEMBERSHIP_EXPORT = [
+MEMBERSHIP_EXPORT: list[Any] = [
     ("Adhésion", get_status_label),
     ("Collège", read_membership("college_name")),
     ("Membre depuis le", read_membership("active_from")),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
@@ -45,7 +45,7 @@ class Scope:
 
     label: str
     conditions: Sequence[Condition]
-    statuses: Iterable[Status]
+    statuses: Collection[str]
 
     @classmethod
     def of(cls, label: str, *statuses: Status) -> Scope:
@@ -109,7 +109,7 @@ class OrganisationListView(QuestionIndexView):
         return [*super().export_columns, *cells.get_lazy_columns(self.request.user, self.on)]
 
     @cached_property
-    def columns(self) -> list[Column]:
+    def columns(self) -> list[Column]:  # type: ignore[override]
         user = self.request.user
         get_college = cells.read_membership("college_short_name")
         extra = [

@@ -94,7 +94,8 @@ class PrintLetters(PrintAction):
     sample: Sequence[bytes] = ()
 
     def get_form(self, **kwargs: Any) -> LetterForm:
-        return LetterForm(**kwargs | {"initial": {"signer_name": get_author_name(self.user)}})
+        kwargs["initial"] = {"signer_name": get_author_name(self.user)}
+        return LetterForm(**kwargs)
 
     @cached_property
     def letter(self) -> Letter:

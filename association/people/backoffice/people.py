@@ -1,5 +1,7 @@
 """The « Personnes » viewset: the list, forms and detail page of people."""
 
+from collections.abc import Sequence
+
 from django.db import transaction
 from django.db.models import BooleanField, ExpressionWrapper, OuterRef, Q, Subquery
 from django.shortcuts import redirect
@@ -213,7 +215,7 @@ class PersonViewSet(CustomColumnsMixin, RevertViewSet):
     search_fields = ("search_text", EMAIL_SEARCH_FIELD)
     search_numbers = (Number.reference("P"), Number.stored_in("rpps"), Number.phone("phone"))
     search_order = 20
-    extra_views = (CONDITION_VIEW,)
+    extra_views: Sequence[tuple[str, type, str]] = [CONDITION_VIEW]
     ordering = ("search_text", "pk")
     transitions = PERSON_ACTION_VIEWS
     edit_handler = ObjectList(PERSON_FORM_PANELS, base_form_class=PersonForm)

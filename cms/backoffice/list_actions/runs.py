@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from datetime import timedelta
 from pathlib import PurePath
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 from uuid import uuid4
 
 from django.contrib.contenttypes.models import ContentType
@@ -191,7 +191,7 @@ def _perform_pending_lines(run: ListActionRun, action: ListAction) -> bool:
         return True
     deadline = time.monotonic() + SLICE_SECONDS
     for line_id, key in list(run.lines.filter(state=State.PENDING).values_list("pk", "key")):
-        _perform_line(action, line_id, key)
+        _perform_line(action, line_id, cast(int, key))
         if time.monotonic() > deadline:
             return False
     return True
@@ -216,7 +216,7 @@ def _perform_line(action: ListAction, line_id: int, key: int) -> None:
 
 
 def _finish(run: ListActionRun, action: ListAction) -> None:
-    keys = list(run.lines.exclude(state=State.LEFT_OUT).values_list("key", flat=True))
+    keys = cast(list[int], list(run.lines.exclude(state=State.LEFT_OUT).values_list("key", flat=True)))
     file = action.build_file(keys) if keys else None
     with transaction.atomic():
         locked = ListActionRun.objects.select_for_update().filter(pk=run.pk, finished_at=None).first()

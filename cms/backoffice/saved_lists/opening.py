@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
+from urllib.parse import urlencode
 
-from django.http import HttpRequest
+from django.http import HttpRequest, QueryDict
 from django.urls import NoReverseMatch, resolve, reverse
 
 from cms.backoffice.models import SavedList
@@ -31,8 +32,7 @@ def build_list_view(saved_list: SavedList, user: User) -> RecordIndexView:
     request.method = "GET"
     request.path = reverse(url_name)
     request.user = user
-    for name, values in saved_list.parameters.items():
-        request.GET.setlist(name, values)
+    request.GET = QueryDict(urlencode(saved_list.parameters, doseq=True))
     viewset = getattr(resolve(request.path).func, "view_initkwargs", {}).get("viewset")
     if viewset is None:
         raise NoReverseMatch(f"{url_name} is not the list of a RecordViewSet.")

@@ -97,7 +97,8 @@ class ListActionView(RowsActionView):
     reject_stale_preview = True
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        if self.user_has_permission(self.permission_required) and self.index.filter_errors:
+        is_allowed = not self.permission_required or self.user_has_permission(self.permission_required)
+        if is_allowed and self.index.filter_errors:
             return redirect(self.get_back_url())  # The list says why it has no rows.
         return super().dispatch(request, *args, **kwargs)
 
@@ -105,7 +106,7 @@ class ListActionView(RowsActionView):
     def index(self) -> Any:
         """The list view, set up with the parameters of this request that are the list's."""
         request = copy(self.request)
-        request.GET = self.list_parameters
+        request.GET = self.list_parameters  # type: ignore[assignment]
         return self.viewset.build_index_view(request)
 
     def get_listed_records(self) -> QuerySet:

@@ -268,7 +268,7 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
             )
         return exports.spreadsheet_response(spreadsheet_format, *self.build_export(queryset))
 
-    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:  # type: ignore[override]
         """Leave a long export to the worker, before Wagtail loads all its rows."""
         if self.is_export and self.is_too_long_to_export():
             return redirect(self.get_long_export_url())
