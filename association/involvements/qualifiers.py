@@ -155,6 +155,11 @@ def build_yes_no(code: str, label: str, condition: Q, yes: str, no: str) -> Case
     return Cases(code, label, {"yes": Case(yes, condition), "no": Case(no, ~condition)})
 
 
+def fold_words(text: str) -> str:
+    """Fold a text for a search, in which both apostrophes are the same."""
+    return fold_text(text).replace("’", "'")
+
+
 @dataclass(frozen=True)
 class Text(Qualifier):
     """A short text that has all the words of a value, whatever their case and accents."""
@@ -168,9 +173,9 @@ class Text(Qualifier):
 
     def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
         """Compare the distinct texts in Python: our two databases ignore accents in no common way."""
-        words = fold_text(values[0]).split()
+        words = fold_words(values[0]).split()
         texts = rows.order_by().values_list(self.path, flat=True).distinct()
-        folded_texts = {text: fold_text(text) for text in texts if text}
+        folded_texts = {text: fold_words(text) for text in texts if text}
         matches = [text for text, folded in folded_texts.items() if all(word in folded for word in words)]
         return rows.filter(Q((f"{self.path}__in", matches)))
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
-from functools import cached_property, partial
+from functools import cached_property
 from typing import Any
 
 from django.db.models import Model, Q, Value
@@ -99,7 +99,9 @@ def build_phone_field() -> Field:
         records = asking.model._default_manager.exclude(phone="")
         return [Link(records.annotate(digits=Replace("phone", Value(" "))), "pk")]
 
-    keep_digits = partial(re.sub, r"[^0-9]", "")
+    def keep_digits(text: str) -> str:
+        return re.sub(r"[^0-9]", "", text.replace("+33", "0").replace("(0)", ""))
+
     return Field("le téléphone", NormalisedText("phone", "Téléphone", "digits", keep_digits), get_links)
 
 

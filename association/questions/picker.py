@@ -8,12 +8,11 @@ from operator import attrgetter
 
 from association.involvements.asking import EVER, NOW, Period
 from association.involvements.criterion import Criterion
-from association.involvements.qualifiers import Selection
+from association.involvements.qualifiers import Selection, fold_words
 from association.involvements.registry import Involvement, Topic
 from association.questions.answers import Answerer
 from association.questions.question import Condition, Group, dump_question
 from association.questions.sentences import describe_period, is_value
-from cms.core.cleaners import fold_text
 
 #: The criteria that an office asks most, in the order of the picker.
 COMMON_CODES = (
@@ -92,7 +91,7 @@ class Picker:
             self.shared_period = previous.period
 
     def get_sections(self, search: str) -> list[Section]:
-        words = fold_text(search).split()
+        words = fold_words(search).split()
         sections = self._search(words) if words else self._list_all()
         return [section for section in sections if section.entries]
 
@@ -150,7 +149,7 @@ class Picker:
                 if not (isinstance(qualifier, Selection) and qualifier.is_askable(self.asking)):
                     continue
                 names = " › ".join(dict.fromkeys([criterion.label, qualifier.label]))
-                folded_names = fold_text(names)
+                folded_names = fold_words(names)
                 value_words = [word for word in words if word not in folded_names] or words
                 for value, label in qualifier.get_choices(self.asking):
                     if _has_words(label, value_words):
@@ -191,5 +190,5 @@ def _get_rank(criterion: Criterion) -> int:
 
 
 def _has_words(text: str, words: Sequence[str]) -> bool:
-    folded = fold_text(text).replace("’", "'")
-    return all(word.replace("’", "'") in folded for word in words)
+    folded = fold_words(text)
+    return all(word in folded for word in words)
