@@ -68,7 +68,7 @@ class History:
     """The writer of the history. Its draws are the same at each run."""
 
     def __init__(self) -> None:
-        self.random = Random(0)  # noqa: S311 (no secret)
+        self.random = Random(0)
         self.employers = dict(Affiliation.objects.order_by("person").values_list("person", "organisation"))
         self.people = list(self.employers)
         self.organisations = list(Organisation.objects.order_by("pk"))

@@ -17,6 +17,7 @@ from django.utils.text import capfirst
 from wagtail.contrib.settings.models import AbstractSetting
 from wagtail.models import Page, Task
 
+from cms.backoffice.models import SavedList
 from cms.core.discovery import get_added_apps, get_project_apps
 from cms.documents.kinds import issued_kinds
 from cms.documents.models import IssuedDocument
@@ -67,7 +68,7 @@ def get_exported_models() -> list[type[models.Model]]:
     ]
     return [
         model
-        for model in [*project_models, *map(apps.get_model, THIRD_PARTY_MODELS)]
+        for model in [*project_models, SavedList, *map(apps.get_model, THIRD_PARTY_MODELS)]
         if not issubclass(model, (Page, Task))
         and model._meta.label_lower not in confidential
         and model._meta.db_table not in excluded_tables
@@ -75,8 +76,10 @@ def get_exported_models() -> list[type[models.Model]]:
 
 
 def get_exported_rows(model: type[models.Model]) -> models.QuerySet:
-    """Return the rows of a model to export, which excludes the confidential kinds of issued documents."""
+    """Return the rows of a model to export, without private lists and confidential issued documents."""
     rows = model._base_manager.order_by("pk")
+    if model is SavedList:
+        return rows.filter(user=None)
     if model is IssuedDocument:
         return rows.exclude(kind__in=[kind.code for kind in issued_kinds.values() if kind.is_confidential])
     return rows

@@ -9,6 +9,7 @@ from cms.backoffice.roles import Role
 from cms.backoffice.saved_lists import services, uses
 from cms.backoffice.saved_lists.opening import open_list
 from cms.core.errors import BusinessRuleError
+from cms.ops.full_export import tables
 from tests.effects import record_effects
 from tests.factories import PersonFactory
 
@@ -114,3 +115,10 @@ def test_list_of_an_unknown_screen_or_with_nul_is_not_saved(client, author):
     for query in ("q=%00", "q=%%0000", "%00=a"):
         client.post(reverse("saved_list_add", args=["person"]), {"name": "x", "query": query})
     assert not SavedList.objects.filter(name="x").exists()
+
+
+def test_full_export_has_the_lists_of_the_team_and_no_private_one(author):
+    shared = save(author)
+    private = save(author, "Secret", is_shared=False)
+    assert SavedList in tables.get_exported_models()
+    assert list(tables.get_exported_rows(SavedList).filter(pk__in=[shared.pk, private.pk])) == [shared]
