@@ -7,7 +7,7 @@ result is then compared, written and restored as one field, which `CustomValuesC
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property
 from types import SimpleNamespace
 
@@ -25,6 +25,8 @@ from association.custom_fields.models import (
 )
 from association.custom_fields.rules import update_values
 from association.custom_fields.services import get_or_create_field
+from association.involvements.columns import TODAY_SUFFIX
+from association.involvements.registry import get_all_involvements
 from cms.imports import widgets
 from cms.imports.columns import Column, index_columns_by_heading, normalise_label
 
@@ -91,14 +93,19 @@ class CustomColumn(Column):
 
 
 class CustomFieldsResource(resources.Resource):
-    """A resource whose last columns are the tags and the custom fields of `custom_fields_model`."""
+    """A resource whose last columns are the tags and the custom fields of `custom_fields_model`.
+
+    Attributes:
+        exported_headings: The columns that the list of these records exports, and that are never imported.
+    """
 
     custom_fields_model: type[Model]
+    exported_headings: Sequence[str] = ()
 
     def __init__(self, **kwargs) -> None:
         super().__init__(**kwargs)
         self.definitions = CustomFieldSet(self.custom_fields_model)
-        taken = index_columns_by_heading(self.fields.values())
+        taken = [*index_columns_by_heading(self.fields.values()), *self.exported_headings]
         if self.definitions.tags:
             self.fields[TAGS_COLUMN] = CustomColumn(
                 TAGS_LABEL,
@@ -134,6 +141,17 @@ class CustomFieldsResource(resources.Resource):
 
 class CustomFieldsFormatMixin:
     """A mixin for a format, with which a column of a file can become a text or number field."""
+
+    def suggest_columns(self, headings):
+        return dict.fromkeys(self.find_computed_headings(headings), "")
+
+    def find_computed_headings(self, headings: Iterable[str]) -> list[str]:
+        """Return those that the list of these records exports, and that no column of the format reads."""
+        summaries = [summary for involvement in get_all_involvements() for summary in involvement.columns]
+        computed = {"À la date du", *self.resource_class.exported_headings}
+        computed.update(summary.heading for summary in summaries)
+        computed.difference_update(column.column_name for column in self.columns())
+        return [heading for heading in headings if heading.removesuffix(TODAY_SUFFIX) in computed]
 
     def get_new_column_label(self, user):
         if not (user and user.has_perm("custom_fields.add_customfield")):

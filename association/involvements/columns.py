@@ -22,6 +22,9 @@ from cms.core.french import round_to_cents
 if TYPE_CHECKING:
     from association.involvements.criterion import Criterion
 
+#: What follows a heading in the list of another day, if the column only knows today.
+TODAY_SUFFIX = " (aujourd’hui)"
+
 
 @dataclass(frozen=True)
 class Summary:

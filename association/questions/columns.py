@@ -13,7 +13,7 @@ from django.utils.text import slugify
 from wagtail.admin.ui.tables import Column
 
 from association.involvements.asking import Link, QuestionError
-from association.involvements.columns import Summary, Total
+from association.involvements.columns import TODAY_SUFFIX, Summary, Total
 from association.involvements.registry import Involvement
 from association.questions.answers import Answerer, unite
 from association.questions.question import Condition
@@ -41,7 +41,7 @@ class Cells:
         self.keys: Collection[int] | None = None
         if not (answerer.asking.is_today or self.knows_day()):
             self.answerer = Answerer(replace(answerer.asking, day=today()))
-            self.heading = f"{summary.heading} (aujourd’hui)"
+            self.heading = summary.heading + TODAY_SUFFIX
 
     def __call__(self, record: Model) -> object:
         return self.summary.combine(self.values.get(record.pk, []))

@@ -84,7 +84,7 @@ def get_first_mapping(
     """Return how a file is read before any question: by earlier answers, else as its format recognises it."""
     stored = get_stored_mapping(import_format, labels.headings)
     recognised = import_format.recognise_columns(labels, lines)
-    taken = {*stored.values(), *labels.headings}
+    taken = {*filter(None, stored.values()), *labels.headings}
     columns = {heading: name for heading, name in recognised.columns.items() if name not in taken}
     filled = {name: cell for name, cell in recognised.filled.items() if name not in taken}
     return ColumnMapping(columns | stored, filled)

@@ -52,6 +52,7 @@ from cms.imports.chains import (
     run_format,
 )
 from cms.imports.column_mapping import YEAR_PATTERN, suggest_column_mapping
+from cms.imports.columns import ColumnMapping
 from cms.imports.confirmation import StaleRowsError
 from cms.imports.formats import (
     ERROR,
@@ -79,6 +80,8 @@ PEOPLE = PeopleFormat()
 REPRESENTATIVES = RepresentativesFormat()
 DUES = DuesFormat()
 FORMATS = (ORGANISATIONS, MEMBERSHIPS, PEOPLE, REPRESENTATIVES, DUES)
+#: The headings by which an export of the list of organisations is known.
+EXPORT_HEADINGS = frozenset({REFERENCE, "Nom affiché"})
 ORGANISATION_REFERENCE = "Organisation : référence"
 #: A dash stands for an empty cell, as under a year for which nothing was due.
 DASHES = frozenset("-–—/")
@@ -126,7 +129,16 @@ class WorkbookFormat(ImportFormat):
         return WorkbookResource().headings["organisation"][name]
 
     def recognise_columns(self, labels, lines):
-        return recognise_headings(self.columns(), labels, lines)
+        """Skip what an export of the list of organisations computes, except for the college.
+
+        Its first day is not that of the admission, and its representative may no longer have a post there.
+        """
+        recognised = recognise_headings(self.columns(), labels, lines)
+        if not EXPORT_HEADINGS.issubset(labels.headings):
+            return recognised
+        computed = ORGANISATIONS.find_computed_headings(labels.headings)
+        skipped = {heading: "" for heading in computed if heading != "Collège"}
+        return ColumnMapping(recognised.columns | skipped, recognised.filled)
 
     def suggest_columns(self, headings):
         """Read headings such as « Payé le (2025) » by their year. Only the latest two years are read."""

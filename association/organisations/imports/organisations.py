@@ -188,6 +188,7 @@ class OrganisationResource(resources.Resource):
         "is_regional_referral_centre",
         widget=YesNoCellWidget(),
         help="oui ou non.",
+        aliases=("pôle régional",),
     )
     locals().update(build_contact_columns())
     service_code = Column(
@@ -207,7 +208,9 @@ class OrganisationResource(resources.Resource):
         "Exige un n° d’engagement", "requires_order_number", widget=YesNoCellWidget(), help="oui ou non."
     )
     street = Column("Adresse", "street", widget=TextCellWidget(200), example="1 avenue de l’Exemple")
-    address_extra = Column("Complément d’adresse", "address_extra", widget=TextCellWidget(200))
+    address_extra = Column(
+        "Complément d’adresse", "address_extra", widget=TextCellWidget(200), aliases=("complément",)
+    )
     postcode = Column(
         "Code postal",
         "postcode",
@@ -227,7 +230,9 @@ class OrganisationResource(resources.Resource):
     latitude = Column("Latitude", "latitude", widget=DecimalCellWidget(5, -90, 90), help=POSITION_HELP)
     longitude = Column("Longitude", "longitude", widget=DecimalCellWidget(5, -180, 180), help=POSITION_HELP)
     locals().update({detail.name: build_contact_column(detail) for detail in CONTACT_DETAILS})
-    closed_on = Column("Fermé le", "closed_on", widget=DateCellWidget(), help="jj/mm/aaaa.")
+    closed_on = Column(
+        "Fermé le", "closed_on", widget=DateCellWidget(), help="jj/mm/aaaa.", aliases=("fermée le",)
+    )
     source = Column("Source", "source", widget=TextCellWidget(200), help="Origine de l’information.")
     source_date = Column(
         "Date de la source", "source_date", widget=DateCellWidget(), essential=False, help="jj/mm/aaaa."
@@ -239,6 +244,13 @@ class CustomOrganisationResource(CustomFieldsResource, OrganisationResource):
     """The same columns, followed by the custom fields."""
 
     custom_fields_model = Organisation
+    exported_headings = (
+        *("Activité suspendue à partir du", "Reprise le", "Année du n° d’engagement"),
+        *("Adhésion", "Collège", "Membre depuis le", "Jusqu’au", "Éléments manquants"),
+        *("Entrée par le réseau", "Entité juridique adhérente", "Reste dû", "Trop-perçu"),
+        *("Représentant", "E-mail du représentant", "Téléphone du représentant"),
+        *("Suppléants", "E-mails des suppléants"),
+    )
 
 
 Kind = Organisation.Kind

@@ -1,6 +1,7 @@
 """Import widgets and cleaners for organisation references, legal entities, departments and FINESS numbers."""
 
 import re
+from collections import defaultdict
 
 from association.organisations.identifiers import clean_finess
 from association.organisations.models import Department, Organisation
@@ -42,12 +43,16 @@ class ReferenceOrNewWidget(OrganisationReferenceWidget):
 
 
 class LegalEntityWidget(LookupCellWidget):
-    """A widget that finds a legal entity by reference, FINESS or SIRET, and renders it with its name."""
+    """A widget that finds a legal entity by reference, FINESS or SIRET, and renders it with its name.
+
+    It also reads the name that an export gives, unless several legal entities have it.
+    """
 
     is_essential = True
 
     def __init__(self):
         super().__init__(Organisation, by=())
+        self._pks_by_name = defaultdict(list)
 
     def __deepcopy__(self, memo):
         return type(self)()
@@ -60,11 +65,14 @@ class LegalEntityWidget(LookupCellWidget):
         for pk, finess, siret, name in entities.values_list("pk", "finess", "siret", "display_name"):
             self._labels[pk] = f"O{pk:05d} – {name}"
             self._pks_by_text |= {key: pk for key in (pk, finess, siret) if key}
+            self._pks_by_name[name].append(pk)
 
     def clean(self, value, row=None, **kwargs):
         if not value:
             return None
         self._load()
+        if len(namesakes := self._pks_by_name[value]) == 1:
+            return namesakes[0]
         match = REFERENCE_PATTERN.fullmatch(value)
         key = int(match[1]) if match else compact_number(value)
         if (pk := self._pks_by_text.get(key)) is None:

@@ -58,6 +58,7 @@ class PersonResource(CustomFieldsResource):
     """A person's details followed by one affiliation. A person with three affiliations has three rows."""
 
     custom_fields_model = Person
+    exported_headings = ("Déclaration valable jusqu’au", "Compte")
 
     person_reference = Column(
         "Référence",
