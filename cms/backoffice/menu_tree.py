@@ -148,6 +148,13 @@ MEMBERS = Section(
             is_tab=False,
         ),
         Screen(
+            "Ajouter une organisation",
+            "organisation:add",
+            "organisations.add_organisation",
+            "nouvel établissement site non adhérent",
+            is_tab=False,
+        ),
+        Screen(
             "Écrire aux adhérents",
             "organisation:write",
             "membership.change_membership",

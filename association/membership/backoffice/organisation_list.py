@@ -65,7 +65,7 @@ SCOPES = (
 #: The names of the columns, after the first, that are shown until the user chooses others.
 MEMBER_COLUMNS = frozenset({"college", "membership_status", "representant", "e-mail", "reste-du"})
 OTHER_COLUMNS = frozenset({"town", "department_id", "type", "membership_status", "representant"})
-#: The label of the button of each import, by format. The first that the user may use is « Importer ».
+#: The label of the button of each import, by format.
 IMPORT_LABELS = {
     "memberships": "Importer des adhérents",
     "organisations": "Importer d’autres organisations",
@@ -212,17 +212,22 @@ class OrganisationListView(QuestionIndexView):
 
     @cached_property
     def imports(self) -> list[str]:
+        """The formats that the user may import. The first is « Importer »."""
         allowed = {import_format.name for import_format in get_allowed_formats(self.request.user)}
-        return [name for name in IMPORT_LABELS if name in allowed]
+        if self.asks():
+            names = ["organisations", "memberships", "facilities"]
+        else:
+            names = ["memberships", "organisations", "facilities"]
+        return [name for name in names if name in allowed]
 
     def build_add_buttons(self, button_class: type[Button]) -> list[Button]:
-        """Return the buttons that add a record, the most used first."""
+        """Return the buttons that add a record. « Toutes » puts an organisation before a member."""
         buttons = []
         if self.request.user.has_perm("membership.add_membership"):
             buttons.append(button_class(AddMemberView.label, url=reverse("membership:add"), icon_name="plus"))
         if self.add_url:
             buttons.append(button_class(self.add_item_label, url=self.add_url, icon_name="plus", priority=10))
-        return buttons
+        return buttons[::-1] if self.asks() else buttons
 
     @property
     def header_buttons(self) -> list[Button]:  # type: ignore[override]
