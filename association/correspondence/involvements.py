@@ -14,7 +14,7 @@ from association.correspondence.access import OPENING_PERMISSIONS
 from association.correspondence.models import Correspondence, CorrespondenceQuerySet
 from association.involvements.columns import LastDate
 from association.involvements.events import ALL_EVENTS
-from association.involvements.qualifiers import Case, Cases
+from association.involvements.qualifiers import WITHOUT_SITES, Case, Cases
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from cms.backoffice.display import Tone, link, link_to_record, status_tag
 from cms.core.dated import today
@@ -68,6 +68,7 @@ class Notes(CorrespondenceInvolvement):
     noun = "une note"
     topic = Topic.NOTES
     position = 10
+    qualifiers = (WITHOUT_SITES,)
     columns = (LastDate("Dernière note"),)
     can_be_current = False
 

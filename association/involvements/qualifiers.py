@@ -150,6 +150,17 @@ class Cases(Selection):
         return rows.filter(Q(*chosen, _connector=Q.OR))
 
 
+@dataclass(frozen=True)
+class SitesChoice(Cases):
+    """The choice that denies a legal entity the rows of its sites. The answerer applies it."""
+
+    def is_askable(self, asking: Asking) -> bool:
+        return not asking.is_person
+
+
+WITHOUT_SITES = SitesChoice("sites", "Sites rattachés", {"ignored": Case("Non comptés", Q())})
+
+
 def build_yes_no(code: str, label: str, condition: Q, yes: str, no: str) -> Cases:
     """Return the qualifier of a fact that holds or not, given the French words of each answer."""
     return Cases(code, label, {"yes": Case(yes, condition), "no": Case(no, ~condition)})

@@ -13,7 +13,7 @@ from django.db.models import Q, QuerySet
 
 from association.involvements.asking import EVER, ORGANISATION, PERSON, Asking, Link, QuestionError
 from association.involvements.criterion import Criterion
-from association.involvements.qualifiers import Qualifier
+from association.involvements.qualifiers import WITHOUT_SITES, Qualifier
 from association.questions.criteria import Criteria
 from association.questions.keys import add_legal_entities, add_sites, compile_keys
 from association.questions.question import UNREADABLE, Condition, Group
@@ -51,7 +51,7 @@ class Answerer:
     def build_filter(self, part: Condition | Group) -> Q:
         """Return the filter for the records that match a question, or a part of one."""
         if isinstance(part, Condition):
-            has_row = self.match_links(self.criteria.get(part.code), self.get_links(part))
+            has_row = self.match_rows(part)
             return ~has_row if part.is_negated else has_row
         if not part.parts:
             return NOBODY if part.is_any else EVERYBODY
@@ -98,12 +98,14 @@ class Answerer:
         except QuestionError:
             return False
 
-    def match_links(self, criterion: Criterion, links: Sequence[Link]) -> Q:
-        """Return the filter for the records that have one of these rows, on their own or through a site."""
-        keys = compile_keys(links)
+    def match_rows(self, condition: Condition) -> Q:
+        """Return the filter for the records that have a row of a condition, or whose site has one."""
+        criterion = self.criteria.get(condition.code)
+        keys = compile_keys(self.get_links(condition))
         if keys is None:
             return NOBODY
-        if criterion.includes_sites and not self.asking.is_person:
+        includes_sites = criterion.includes_sites and WITHOUT_SITES.code not in condition.values
+        if includes_sites and not self.asking.is_person:
             keys = add_legal_entities(keys)
         if criterion.applies_to_sites and self.asking.is_workplace:
             keys = add_sites(keys)

@@ -42,7 +42,7 @@ from association.governance.qualifiers import (
 from association.involvements.asking import Asking, Link, Period
 from association.involvements.columns import LastDate
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
-from association.involvements.qualifiers import Choices, build_yes_no
+from association.involvements.qualifiers import WITHOUT_SITES, Choices, build_yes_no
 from association.involvements.registry import (
     Involvement,
     Line,
@@ -94,6 +94,7 @@ class Sittings(Involvement[Participant]):
         ),
         ATTENDANCE,
         build_body_qualifier("meeting__body"),
+        WITHOUT_SITES,
     )
     model = Participant
     #: Whoever reads the mandates may know whether a member attended, but not who came for it.

@@ -2,10 +2,13 @@
 
 import json
 import re
+import unicodedata
 from datetime import date
 
 from django.db import migrations
-from django.db.models import Q
+from django.db.models import Q, TextField
+from django.db.models.fields.json import KeyTextTransform
+from django.db.models.functions import Cast
 
 OPEN_STATUSES = {"candidate", "admitted", "active", "suspended"}
 STATUSES_BY_SCOPE = {
@@ -15,7 +18,8 @@ STATUSES_BY_SCOPE = {
     "all": [],
 }
 PROBLEMS = {"has_email": "no_email", "is_affiliated": "no_post"}
-ACTIVITIES = ("note", "email", "meeting", "training")
+#: The qualifiers of each choice of « Depuis un an ». Only trainings counted those of a member's sites.
+ACTIVITIES = {"note": {"sites": ["ignored"]}, "email": {}, "meeting": {"sites": ["ignored"]}, "training": {}}
 NO_VALUE = "(vide)"
 MEMBERSHIP_COLUMNS = {
     "organisation": "display_name",
@@ -34,6 +38,7 @@ ORGANISATION_COLUMNS = {
 }
 ORDERINGS = {"organisation": "display_name", "status_on": "membership_status"}
 MAX_NAME_LENGTH = 120
+MAX_TEXT_LENGTH = 200
 
 
 def has(code, **where):
@@ -116,7 +121,7 @@ def take_membership(parameters):
 def take_member_filters(parameters, reads_ledger):
     debt = now(has("invoice")) if reads_ledger else has("due", state=["unpaid"])
     problems = {name: [now(has("representative", problem=[code]))] for name, code in PROBLEMS.items()}
-    absences = {code: [lacks(code) | {"months": 12}] for code in ACTIVITIES}
+    absences = {code: [lacks(code, **where) | {"months": 12}] for code, where in ACTIVITIES.items()}
     return [
         take_membership(parameters),
         *take_fields(parameters, "college", "department", "type"),
@@ -156,6 +161,34 @@ def convert_bound(text):
         except ValueError:
             continue
     return "".join(text.split()).replace(",", ".")
+
+
+def fold(text):
+    letters = unicodedata.normalize("NFKD", text.casefold().replace("œ", "oe").replace("æ", "ae"))
+    return "".join(letter for letter in letters if not unicodedata.combining(letter))
+
+
+def convert_text(key, text, organisations):
+    """Ask for the words of a text. If they find more than it did as one string, name what it found."""
+    rows = organisations.annotate(value=Cast(KeyTextTransform(key, "custom_values"), TextField()))
+    stored = rows.exclude(value=None).order_by().values_list("value", flat=True).distinct()
+    found_before = set(stored.filter(value__icontains=text))
+    words = fold(text).split()
+    found_now = {value for value in stored if all(word in fold(value) for word in words)}
+    if found_now == found_before and len(text) <= MAX_TEXT_LENGTH:
+        return field(key, [text])
+    return has(key, equals=sorted(found_before) or [text])
+
+
+def take_text_filters(parameters, apps):
+    organisations = apps.get_model("organisations", "Organisation").objects.all()
+    definitions = apps.get_model("custom_fields", "CustomField").objects
+    conditions = []
+    for definition in definitions.filter(target="organisations.organisation", kind="text").order_by("pk"):
+        key = f"custom_{definition.pk}"
+        if text := parameters.pop(key, [""])[-1].strip():
+            conditions.append(convert_text(key, text, organisations))
+    return conditions
 
 
 def take_custom_filters(parameters):
@@ -220,6 +253,7 @@ def convert_saved_lists(apps, schema_editor):
         else:
             conditions = take_organisation_filters(parameters)
             convert_display(parameters, ORGANISATION_COLUMNS)
+        conditions += take_text_filters(parameters, apps)
         conditions += take_custom_filters(parameters)
         saved_list.list_name = "organisation"
         saved_list.parameters = {"question": dump(conditions), **parameters}
@@ -234,7 +268,11 @@ def add_team_lists(apps, schema_editor):
 
 
 class Migration(migrations.Migration):
-    dependencies = [("membership", "0013_departures_as_life_events"), ("backoffice", "0004_saved_lists")]
+    dependencies = [
+        ("backoffice", "0004_saved_lists"),
+        ("custom_fields", "0003_baseline"),
+        ("membership", "0013_departures_as_life_events"),
+    ]
 
     operations = [
         migrations.RunPython(convert_saved_lists, migrations.RunPython.noop),

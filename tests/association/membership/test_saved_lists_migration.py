@@ -5,6 +5,7 @@ from importlib import import_module
 
 import pytest
 from django.apps import apps
+from django.contrib.contenttypes.models import ContentType
 
 from association.correspondence.notes import add_note
 from association.custom_fields.models import CustomField
@@ -16,6 +17,8 @@ from cms.backoffice.roles import Role
 from cms.backoffice.saved_lists.opening import open_list
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.mail.kinds import get_hidden_codes, get_short_lived_codes
+from cms.mail.models import Message
 from tests.association.finance.rows import create_invoice
 from tests.association.membership.rows import create_due, create_membership, create_term
 from tests.factories import CollegeFactory, OrganisationFactory, create_member
@@ -48,9 +51,16 @@ def test_converted_lists_give_the_same_organisations(user, create_staff_user):
     beds = CustomField.objects.create(label="Lits", kind="number").key
     visit = CustomField.objects.create(label="Visitée le", kind="date").key
     fee = CustomField.objects.create(label="Payant", kind="yes_no").key
-    values = {tag: "oui", beds: "12.5", visit: "2025-03-02", fee: "oui"}
+    ward = CustomField.objects.create(label="Service", kind="text").key
+    values = {ward: "Soins de suite", tag: "oui", beds: "12.5", visit: "2025-03-02", fee: "oui"}
     a = create_membership(college=public, display_name="A", department_id="81", custom_values=values)
-    b = create_membership(college=private, display_name="B", kind="site", sector="public")
+    b = create_membership(
+        college=private,
+        display_name="B",
+        kind="site",
+        sector="public",
+        custom_values={ward: "Suite de soins"},
+    )
     c = create_membership("candidate", private, display_name="C", sector="unknown")
     d = create_membership(college=public, display_name="D")
     memberships.resign(membership=d, on=date(2024, 6, 1))
@@ -64,6 +74,9 @@ def test_converted_lists_give_the_same_organisations(user, create_staff_user):
     add_note(record=b.organisation, text="Appel", dated_on=today() - timedelta(days=400), user=user)
 
     for list_name, parameters, names in [
+        ("membership", {ward: "soins"}, "AB"),
+        ("membership", {ward: "de suite"}, "A"),
+        ("organisation", {ward: "(vide)"}, ""),
         ("membership", {"columns": "commune"}, "AB"),
         ("membership", {"scope": "candidates"}, "C"),
         ("membership", {"scope": "former"}, "D"),
@@ -94,6 +107,24 @@ def test_converted_lists_give_the_same_organisations(user, create_staff_user):
 
     secretary = create_staff_user(Role.GOVERNANCE_SECRETARY)
     assert read_names(convert(secretary, "membership", {"unpaid": "yes"}), secretary) == "A"
+
+
+def test_year_without_note_ignores_the_notes_of_sites(user):
+    member = create_membership(display_name="A").organisation
+    add_note(record=OrganisationFactory(kind="site", parent=member), text="Visite", user=user)
+    assert read_names(convert(user, "membership", {"inactive": "note"}), user) == "A"
+
+
+def test_year_without_email_counts_those_that_the_role_may_not_read(user):
+    member = create_membership(display_name="A").organisation
+    hidden_kind = next(code for code in get_hidden_codes(user) if code not in get_short_lived_codes())
+    Message.objects.create(
+        kind=hidden_kind,
+        address="direction@ch.invalid",
+        recipient_type=ContentType.objects.get_for_model(member),
+        recipient_id=member.pk,
+    )
+    assert read_names(convert(user, "membership", {"inactive": "email"}), user) == ""
 
 
 def test_converted_list_keeps_its_columns_and_a_name_of_its_own(user):
