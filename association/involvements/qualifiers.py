@@ -78,7 +78,10 @@ class Selection(Qualifier):
     def describe(self, values: Sequence[str], asking: Asking) -> list[str]:
         labels = self.get_labels(values, asking)
         if not labels.keys() >= set(values):
-            raise QuestionError(f"« {self.label} » cite une valeur qui a été supprimée ou fusionnée.")
+            raise QuestionError(
+                f"« {self.label} » cite une valeur qui a été supprimée ou fusionnée, ou que vos rôles ne "
+                "permettent pas de lire."
+            )
         return [labels[value] for value in values]
 
 

@@ -1,7 +1,7 @@
 """The subscriptions of a person, the choices that led to them, and the contacts who are that person."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
@@ -16,7 +16,7 @@ from association.involvements.outcomes import Follow
 from association.involvements.qualifiers import Case, Cases, Choices, Records, Selection
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import describe_period
-from association.people.models import PersonEmail
+from association.people.models import Consent, ConsentPurpose, PersonEmail
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import french_date
 from newsletter.audiences.models import ONLY_ACCEPTS, Contact, SubscriptionPreference, select_owner
@@ -39,6 +39,42 @@ def link_contact_owners(rows: QuerySet[Any]) -> Link:
     known = Contact.objects.filter(address__in=PersonEmail.objects.values("address"))
     of_contacts = rows.filter(contact__in=known.values("pk"))
     return Link(of_contacts.annotate(owner_id=select_owner("contact__address")), "owner_id")
+
+
+def _build_known_filter(asking: Asking) -> Q:
+    """Return the filter for the preferences, or the consents, that were known on the day of a question."""
+    if asking.is_today:
+        return Q()
+    return build_days_filter(SubscriptionPreference.objects.all(), "at", None, asking.day)
+
+
+def _get_last_subscriptions(known: Q) -> tuple[QuerySet[Any], QuerySet[Any]]:
+    """Return the subscriptions that are the last choice for their newsletter: of people, then of contacts."""
+    preferences = SubscriptionPreference.objects.filter(known)
+    same = Q(person=OuterRef("person"), newsletter=OuterRef("newsletter"))
+    later = preferences.filter(same, at__gt=OuterRef("at"))
+    granted = preferences.granted(known)
+    return (
+        preferences.filter(~Exists(later), Exists(granted.filter(same)), is_subscribed=True),
+        granted.filter(person=None).active_subscriptions(known),
+    )
+
+
+def _build_last_subscription_filter(asking: Asking) -> Q:
+    of_people, of_contacts = _get_last_subscriptions(_build_known_filter(asking))
+    return Q(pk__in=of_people.values("pk")) | Q(pk__in=of_contacts.values("pk"))
+
+
+def _exclude_refused(link: Link, known: Q) -> Link:
+    """Leave out the subscriptions after which their person opted out, or refused newsletters in general."""
+    since = Q(known, person=OuterRef(link.path), at__gte=OuterRef("at"))
+    opt_outs = SubscriptionPreference.objects.filter(
+        since, Q(newsletter=OuterRef("newsletter")) | Q(newsletter=None), is_subscribed=False
+    )
+    consents = Consent.objects.filter(purpose=ConsentPurpose.NEWSLETTERS)
+    later = consents.filter(known, person=OuterRef("person"), at__gt=OuterRef("at"))
+    refusals = consents.filter(since, ~Exists(later), given=False)
+    return replace(link, rows=link.rows.filter(~Exists(opt_outs), ~Exists(refusals)))
 
 
 class BasePreferences(Involvement[SubscriptionPreference]):
@@ -70,6 +106,9 @@ class Preferences(BasePreferences):
                     "Désinscription d’une newsletter", Q(is_subscribed=False, newsletter__isnull=False)
                 ),
                 "unsubscribed_from_all": Case("Désinscription de toutes", Q(newsletter=None)),
+                "last_subscribed": Case(
+                    "Dernier abonnement, même suivi d’un refus de toutes", _build_last_subscription_filter
+                ),
             },
         ),
         Choices("source", "Origine", "source", SubscriptionPreference.Source.choices),
@@ -110,20 +149,14 @@ class Subscriptions(BasePreferences):
 
     def get_links(self, asking: Asking, period: Period) -> list[Link]:
         """Return the subscriptions that count for a closed newsletter too: a mere acceptance is none."""
-        preferences = SubscriptionPreference.objects.all()
-        known = Q() if asking.is_today else build_days_filter(preferences, "at", None, asking.day)
-        preferences = preferences.filter(known)
+        known = _build_known_filter(asking)
         if not period.is_now:
-            subscriptions = preferences.filter(is_subscribed=True).exclude(proof__has_key=ONLY_ACCEPTS)
+            subscriptions = SubscriptionPreference.objects.filter(known, is_subscribed=True)
+            subscriptions = subscriptions.exclude(proof__has_key=ONLY_ACCEPTS)
             return [Link(subscriptions, "person"), link_contact_owners(subscriptions)]
-        same = preferences.filter(person=OuterRef("person"), newsletter=OuterRef("newsletter"))
-        latest = preferences.filter(~Exists(same.filter(at__gt=OuterRef("at"))), is_subscribed=True)
-        granted = preferences.granted(known)
-        is_granted = Exists(granted.filter(person=OuterRef("person"), newsletter=OuterRef("newsletter")))
-        return [
-            Link(latest.filter(is_granted), "person"),
-            link_contact_owners(granted.active_subscriptions(known)),
-        ]
+        of_people, of_contacts = _get_last_subscriptions(known)
+        links = [Link(of_people, "person"), link_contact_owners(of_contacts)]
+        return [_exclude_refused(link, known) for link in links]
 
     def describe(self, row: SubscriptionPreference, reading: Reading) -> Sentence:
         return Sentence(describe_choice(row), [describe_period(timezone.localdate(row.at), None)])

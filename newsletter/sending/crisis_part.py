@@ -7,6 +7,7 @@ newsletter does not opt out of this one (see newsletter/audiences/services/recip
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from django.conf import settings
@@ -23,6 +24,7 @@ from cms.site.editorial.models import Crisis, CrisisPage
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.sections.site_section_creation import get_or_create_section
 from newsletter.audiences.backoffice.list_picker import (
+    HIDDEN_COUNT_MESSAGE,
     SavedListsField,
     build_exclusion_field,
     describe_representatives,
@@ -32,6 +34,7 @@ from newsletter.audiences.models import Contact, MailingList
 from newsletter.audiences.services.recipients import (
     KIND_LABELS,
     REASON_CRISIS_ALERT,
+    Recipient,
     describe_kinds,
     get_candidates,
     get_mailing_lists,
@@ -43,7 +46,7 @@ from newsletter.issues.email import personalize_with_sample, render_issue_email
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.issues.preflight import run_preflight_checks
 from newsletter.sending.models import Campaign, Delivery
-from newsletter.sending.rules import CampaignAction
+from newsletter.sending.rules import CampaignAction, describe_audience
 from newsletter.sending.services.campaign_actions import apply_campaign_action, send_to_all_now
 from newsletter.sending.services.past_campaigns import SENT_STATES
 from newsletter.sending.services.preparing import prepare_campaign
@@ -103,25 +106,21 @@ class CrisisAlertPart(CrisisPart):
         )
         lists = get_alert_lists(newsletter, announcement)
         candidates = get_candidates(newsletter, selection, lists=lists, kinds=announcement.audiences)
-        exclusions = Counter(item.exclusion_reason for item in candidates if item.exclusion_reason)
-        number = len(candidates) - exclusions.total()
-        if not number:
+        if all(recipient.exclusion_reason for recipient in candidates):
             raise BusinessRuleError(
                 "Personne ne recevrait cet e-mail : changez de destinataires, ou n’en envoyez pas."
             )
-        sentences = [
-            f"Un e-mail sera envoyé immédiatement à {format_large_count(number, 'personne', 'personnes')}.",
-            describe_kinds(
-                Counter(recipient.kind for recipient in candidates if not recipient.exclusion_reason)
-            ),
-            *describe_representatives(selection),
-        ]
-        if exclusions:
-            without = "personne ne le recevra pas", "personnes ne le recevront pas"
-            reasons = " ; ".join(
-                f"{reason} : {format_thousands(count)}" for reason, count in exclusions.most_common()
+        if selection.is_hidden:
+            sentences = ["Un e-mail sera envoyé immédiatement.", HIDDEN_COUNT_MESSAGE]
+        else:
+            sentences = _describe_counts(candidates)
+        if announcement.saved_lists or announcement.excluded_lists:
+            names = [KIND_LABELS[kind] for kind in announcement.audiences]
+            names += map(str, announcement.saved_lists)
+            sentences.append(
+                f"Cible : {describe_audience(names, list(map(str, announcement.excluded_lists)))}."
             )
-            sentences.append(f"{format_large_count(exclusions.total(), *without)} ({reasons}).")
+        sentences += describe_representatives(selection)
         if is_public_alert(newsletter, announcement):
             sentences.append("L’e-mail sera aussi publié dans les archives des newsletters.")
         else:
@@ -190,6 +189,20 @@ class CrisisAlertPart(CrisisPart):
 
     def switch_off(self, crisis):
         Newsletter.objects.filter(is_for_crises=True).update(in_use=False)
+
+
+def _describe_counts(candidates: Sequence[Recipient]) -> list[str]:
+    kinds = Counter(item.kind for item in candidates if not item.exclusion_reason)
+    exclusions = Counter(item.exclusion_reason for item in candidates if item.exclusion_reason)
+    people = format_large_count(kinds.total(), "personne", "personnes")
+    sentences = [f"Un e-mail sera envoyé immédiatement à {people}.", describe_kinds(kinds)]
+    if exclusions:
+        without = "personne ne le recevra pas", "personnes ne le recevront pas"
+        reasons = " ; ".join(
+            f"{reason} : {format_thousands(count)}" for reason, count in exclusions.most_common()
+        )
+        sentences.append(f"{format_large_count(exclusions.total(), *without)} ({reasons}).")
+    return sentences
 
 
 def get_crisis_newsletter() -> Newsletter:

@@ -28,14 +28,14 @@ class CampaignQuerySet(models.QuerySet):
     def readable_by(self, user: User) -> Self:
         """Filter to the campaigns whose recipients, by name or by number, tell the user nothing forbidden.
 
-        The recipients are the answer to the questions of the saved lists, which their sender was free to ask.
+        The recipients are the answer to the questions of the saved lists, which their sender may have asked.
         """
         if user.has_perm("sending.view_confidential_campaign"):
             return self
         is_open = Q(is_confidential=False)
         if not user.has_perm("sending.view_campaign"):
             is_open &= ~Q(pk__in=CampaignList.objects.values("campaign"))
-        return self.filter(is_open | Q(approved_by=user))
+        return self.filter(is_open | Q(approved_by=user, is_hidden_from_sender=False))
 
     def started(self) -> Self:
         """Return the campaigns that have started sending, or may have."""
@@ -56,6 +56,8 @@ class Campaign(models.Model):
     lists = models.JSONField("listes de diffusion", default=list, editable=False)
     #: Whether its saved lists asked something that the role of newsletter manager may not.
     is_confidential = models.BooleanField(default=False, editable=False)
+    #: Whether its sender wrote to saved lists that they may not read.
+    is_hidden_from_sender = models.BooleanField(default=False, editable=False)
     #: Whether sending publishes the issue (`gets_public_page()`). If not, the e-mail links to `private_url`.
     is_public = models.BooleanField(default=False, editable=False)
     #: The secret part of `private_url`. It is stored, so that the link outlives the site's signing keys.

@@ -93,3 +93,23 @@ def test_subscription_is_known_on_a_past_day(newsletter, manager):
     assert ask(Person, manager, is_subscribed, on=date(2025, 1, 2)) == {person}
     assert ask(Person, manager, is_subscribed) == set()
     assert ask(Person, manager, Condition("subscription")) == {person}
+
+
+def test_refusal_of_all_newsletters_ends_a_subscription_but_not_the_last_choice(contact, newsletter, manager):
+    owner = create_person(email=ADDRESS)
+    opted_out, refusing, accepting_again = people = [create_person() for _ in range(3)]
+    for person in people:
+        create_preference(person, newsletter, True)
+    create_preference(opted_out, None, False, at=48)
+    for person, given in (
+        (owner, False),
+        (refusing, False),
+        (accepting_again, False),
+        (accepting_again, True),
+    ):
+        record_consent(person=person, purpose="newsletters", given=given, source="space")
+    is_subscribed = Condition("subscription", period=NOW)
+    assert ask(Person, manager, is_subscribed) == {accepting_again}
+    assert ask(Person, manager, is_subscribed, on=date(2025, 1, 2)) == set(people)
+    last_choice = having("subscription_choice", "last_subscribed", qualifier="choice")
+    assert ask(Person, manager, last_choice) == {owner, *people}

@@ -13,6 +13,7 @@ from cms.backoffice.link_permissions import READ_PERMISSIONS
 from cms.backoffice.models import SavedList
 from cms.core.french import format_large_count
 from newsletter.audiences.services.saved_lists import LIST_LABELS, ORGANISATION_LIST, Selection
+from newsletter.issues.editor_actions import SEND_PERMISSION
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -22,6 +23,10 @@ APP_LABELS = {"person": "people", "organisation": "organisations", "contact": "a
 DELETED_KEY = "0"
 UNAVAILABLE_LABEL = "Liste supprimée, ou privée d’une autre personne"
 UNAVAILABLE_MESSAGE = "Une liste cochée a été supprimée, ou est la liste privée d’une autre personne."
+HIDDEN_COUNT_MESSAGE = (
+    "Vos rôles permettent d’écrire à ces listes, mais pas de les lire : le nombre de destinataires n’est "
+    "pas affiché. Les désinscriptions sont respectées."
+)
 
 
 class SavedListsField(forms.MultipleChoiceField):
@@ -43,10 +48,13 @@ class SavedListsField(forms.MultipleChoiceField):
     ) -> None:
         ticked_keys = [str(key) for key in ticked]
         list_names = get_open_list_names(user)
+        can_send = user.has_perm(SEND_PERMISSION)
         self.saved_lists = {
             str(saved_list.pk): saved_list
             for saved_list in SavedList.objects.visible_to(user).filter(list_name__in=LIST_LABELS)
-            if saved_list.list_name in list_names or str(saved_list.pk) in ticked_keys
+            if saved_list.list_name in list_names
+            or (can_send and saved_list.user_id is None)
+            or str(saved_list.pk) in ticked_keys
         }
         choices = dict(first_choices)
         for key, saved_list in self.saved_lists.items():
@@ -87,7 +95,7 @@ def format_creation_help(user: User) -> str:
     """Return the sentence that leads to the screens on which a list is made."""
     screens = [(reverse(f"{name}:index"), LIST_LABELS[name]) for name in get_open_list_names(user)]
     if not screens:
-        return "Pour écrire à une liste enregistrée, il faut un rôle qui permet de la lire."
+        return "Pour une autre liste, demandez-la à la personne chargée des newsletters."
     links = format_html_join(", ", '<a href="{}" target="_blank">{}</a>', screens)
     return format_html("Pour créer une liste, enregistrez-la depuis : {}.", links)
 
@@ -99,7 +107,7 @@ def describe_representatives(selection: Selection) -> list[str]:
         if members.saved_list.list_name != ORGANISATION_LIST:
             continue
         sentence = f"« {members.saved_list} » désigne les représentants titulaires de ses organisations."
-        if members.unrepresented:
+        if members.unrepresented and not members.is_hidden:
             count = format_large_count(
                 len(members.unrepresented), "organisation n’en a", "organisations n’en ont"
             )

@@ -18,8 +18,6 @@ from association.questions.answers import Answerer
 from association.questions.question import Condition, Group
 from newsletter.audiences.services.saved_lists import Selection
 
-REASON_WORKS_WITH_NETWORK = "vous travaillez avec le réseau"
-
 
 @dataclass(frozen=True)
 class Quote:
@@ -57,12 +55,19 @@ QUOTES = (
     Quote("mandat dans une instance", "seat", "body", NOW),
     Quote("formation suivie", "training", "course"),
     Quote("abonnement à une newsletter", "subscription", "newsletter", NOW),
+    Quote(
+        "abonnement à une newsletter",
+        "subscription_choice",
+        "newsletter",
+        EVER,
+        {"choice": ["last_subscribed"]},
+    ),
     Quote("consentement", "consent", "purpose", NOW, {"answer": ["given"]}),
 )
 
 
 def get_footer_reasons(selection: Selection) -> dict[int, str]:
-    """Return, by person ID, the reason that the first list which includes each person gives."""
+    """Return, by person ID, the reason that the first list which includes each person gives, if any."""
     reasons: dict[int, str] = {}
     for members in selection.included:
         person_ids = _select(members.people) - reasons.keys()
@@ -73,7 +78,7 @@ def get_footer_reasons(selection: Selection) -> dict[int, str]:
 
 def _format_reason(quotes: Sequence[str]) -> str:
     if not quotes:
-        return REASON_WORKS_WITH_NETWORK
+        return ""
     return f"votre profil correspond à ses destinataires ({' ; '.join(quotes)})"
 
 

@@ -28,7 +28,7 @@ from newsletter.audiences.models import (
     address_hash,
 )
 from newsletter.audiences.services.addresses import get_emails_by_person
-from newsletter.audiences.services.footer_reasons import REASON_WORKS_WITH_NETWORK, get_footer_reasons
+from newsletter.audiences.services.footer_reasons import get_footer_reasons
 from newsletter.audiences.services.preferences import (
     NEWSLETTER_CONSENT_PURPOSE,
     NewsletterPreferences,
@@ -39,6 +39,7 @@ from newsletter.issues.models import Newsletter
 
 REASON_SUBSCRIBED = "vous avez demandé à la recevoir"
 REASON_CONSENTED = "vous acceptez les newsletters du réseau"
+REASON_WORKS_WITH_NETWORK = "vous travaillez avec le réseau"
 REASON_CRISIS_ALERT = "le réseau envoie cette alerte à tous ses contacts"
 OPTED_OUT = "désinscription de cette newsletter"
 SHARED_EMAIL_OPTED_OUT = "désinscription demandée pour cette adresse"
@@ -267,7 +268,7 @@ def _get_person_candidates(
             reason = REASON_SUBSCRIBED
         elif has_consented:
             reason = REASON_CONSENTED
-        elif _is_crisis_newsletter(newsletter):
+        elif MailingList.NETWORK in lists:
             reason = REASON_CRISIS_ALERT
         else:
             reason = ""
@@ -319,12 +320,8 @@ def _get_exclusion_reason(
     return ""
 
 
-def _is_crisis_newsletter(newsletter: Newsletter | None) -> bool:
-    """Return whether this is the crisis newsletter: not advertising, so it needs no consent (CPCE L34-5)."""
-    return newsletter is not None and newsletter.is_for_crises
-
-
 def _requires_consent(newsletter: Newsletter | None) -> bool:
+    """The crisis newsletter is not advertising, so it needs no consent (CPCE L34-5)."""
     return (
         newsletter is not None
         and newsletter.legal_basis == Newsletter.LegalBasis.CONSENT

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
 from copy import copy
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from django.db.models import Q, QuerySet
@@ -19,6 +19,7 @@ from cms.backoffice.saved_lists.opening import open_list
 from cms.core.errors import BusinessRuleError
 from newsletter.audiences.listed_contacts import ListedContacts
 from newsletter.audiences.models import Contact
+from newsletter.issues.editor_actions import SEND_PERMISSION
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -39,6 +40,7 @@ class ListMembers:
         contacts: A filter on `Contact`.
         question: The conditions that the people meet, if it is a list of people.
         unrepresented: For each organisation without a representative to write to, its own address or "".
+        is_hidden: Whether the sender may write to them, but not learn who or how many they are.
     """
 
     saved_list: SavedList
@@ -47,6 +49,7 @@ class ListMembers:
     question: Group = field(default_factory=Group)
     answerer: Answerer | None = None
     unrepresented: Sequence[str] = ()
+    is_hidden: bool = False
 
     def get_rows(self) -> tuple[set[int], set[int], set[str]]:
         return (
@@ -71,6 +74,10 @@ class Selection:
 
     included: Sequence[ListMembers] = ()
     excluded: Sequence[ListMembers] = ()
+
+    @property
+    def is_hidden(self) -> bool:
+        return any(members.is_hidden for members in (*self.included, *self.excluded))
 
     @property
     def people(self) -> Q:
@@ -115,37 +122,55 @@ def select_lists(
 ) -> Selection:
     """Open some lists with the rights of a user.
 
+    Whoever may send newsletters also writes to the team's lists that only the newsletter manager could open,
+    as the person who announces a crisis must. The selection then `is_hidden`.
+
     Raises:
         BusinessRuleError: One of them is broken, or is not for this user to read. Without an excluded list,
             a newsletter would reach those whom it was to leave out.
     """
     return Selection(
-        [_open(saved_list, user) for saved_list in included],
-        [_open(saved_list, user) for saved_list in excluded],
+        [_open_for_sender(saved_list, user) for saved_list in included],
+        [_open_for_sender(saved_list, user) for saved_list in excluded],
     )
 
 
 def is_confidential(selection: Selection, user: User | None) -> bool:
     """Return whether the role that reads the reports of campaigns could not have drawn up these lists."""
     opened = [*selection.included, *selection.excluded]
-    if not opened:
+    if user is None or not opened:
         return False
-    permissions = get_role_permissions(Role.NEWSLETTER_MANAGER)
-    manager: Any = copy(user)
-    manager.is_superuser = False
-    manager.has_perm = lambda permission, obj=None: permission in permissions
+    manager = _as_manager(user)
     try:
         return any(_open(members.saved_list, manager).get_rows() != members.get_rows() for members in opened)
     except BusinessRuleError:
         return True
 
 
-def _open(saved_list: SavedList, user: User | None) -> ListMembers:
+def _as_manager(user: User) -> User:
+    """Return a copy of a user, never to be saved, that has the newsletter manager's permissions alone."""
+    permissions = get_role_permissions(Role.NEWSLETTER_MANAGER)
+    manager: Any = copy(user)
+    manager.is_superuser = False
+    manager.has_perm = lambda permission, obj=None: permission in permissions
+    return manager
+
+
+def _open_for_sender(saved_list: SavedList, user: User | None) -> ListMembers:
     if user is None or not user.is_active:
         raise BusinessRuleError(
             f"La liste « {saved_list} » ne peut plus être lue : le compte qui a confirmé cet envoi est "
             "fermé. Annulez l’envoi, puis refaites-le."
         )
+    try:
+        return _open(saved_list, user)
+    except BusinessRuleError:
+        if saved_list.user_id or not user.has_perm(SEND_PERMISSION):
+            raise
+    return replace(_open(saved_list, _as_manager(user)), is_hidden=True)
+
+
+def _open(saved_list: SavedList, user: User) -> ListMembers:
     if saved_list.user_id not in (None, user.pk):
         raise BusinessRuleError(f"La liste « {saved_list} » est la liste privée d’une autre personne.")
     if saved_list.list_name not in LIST_LABELS:

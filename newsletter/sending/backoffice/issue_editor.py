@@ -4,6 +4,7 @@ The buttons of the « Test et envoi » panel submit the editor's own form, so 
 """
 
 from collections import Counter
+from collections.abc import Sequence
 from functools import cached_property
 from typing import Any
 from urllib.parse import urlencode
@@ -30,6 +31,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import format_large_count, format_thousands, french_date
 from cms.mail.transports import is_sending_disabled
 from newsletter.audiences.backoffice.list_picker import (
+    HIDDEN_COUNT_MESSAGE,
     SavedListsField,
     build_exclusion_field,
     describe_representatives,
@@ -37,6 +39,7 @@ from newsletter.audiences.backoffice.list_picker import (
 )
 from newsletter.audiences.models import MailingList
 from newsletter.audiences.services.recipients import (
+    Recipient,
     describe_kinds,
     get_candidates,
     get_mailing_lists,
@@ -51,7 +54,11 @@ from newsletter.sending.models import Campaign
 from newsletter.sending.rules import MIN_SIZE_FOR_FIRST_BATCH, describe_audience, describe_publication
 from newsletter.sending.services.campaign_actions import send_issue
 from newsletter.sending.services.past_campaigns import count_previous_recipients
-from newsletter.sending.services.preparing import check_resending_allowed, exclude_previous_recipients
+from newsletter.sending.services.preparing import (
+    check_resending_allowed,
+    exclude_previous_recipients,
+    is_count_hidden,
+)
 from newsletter.sending.services.preview_emails import send_test_issue
 
 #: A test e-mail is meant for a few colleagues.
@@ -184,6 +191,24 @@ def _encode_choices(data: QueryDict) -> str:
     return urlencode(lists | {"scheduled_at": data.get("scheduled_at", "")}, doseq=True)
 
 
+def _describe_counts(candidates: Sequence[Recipient], previous_count: int) -> list[str]:
+    kinds = Counter(item.kind for item in candidates if not item.exclusion_reason)
+    exclusions = Counter(item.exclusion_reason for item in candidates if item.exclusion_reason)
+    sentences = [
+        describe_kinds(kinds),
+        *(f"Exclus, {reason} : {format_thousands(count)}." for reason, count in exclusions.most_common()),
+    ]
+    if previous_count:
+        people = format_large_count(previous_count, "personne", "personnes")
+        sentences.append(f"Le numéro précédent a été envoyé à {people}.")
+    if kinds.total() >= MIN_SIZE_FOR_FIRST_BATCH:
+        sentences.append(
+            "Quelques personnes le recevront d’abord, les autres dix minutes après, pour vous laisser le "
+            "temps de repérer une erreur."
+        )
+    return sentences
+
+
 class SendIssueView(IssueActionView):
     """Confirmation of sending or scheduling, for the audience and the time in the query string."""
 
@@ -246,25 +271,23 @@ class SendIssueView(IssueActionView):
             candidates = exclude_previous_recipients(draft, selected)
         except BusinessRuleError as error:
             return [str(error)]
-        kinds = Counter(recipient.kind for recipient in candidates if not recipient.exclusion_reason)
-        exclusions = Counter(item.exclusion_reason for item in candidates if item.exclusion_reason)
         when = f"le {french_date(scheduled_at, 'j F Y à H:i')}" if scheduled_at else "maintenant"
-        sentences = [
-            f"{format_large_count(kinds.total(), 'personne recevra', 'personnes recevront')} "
-            f"« {draft.subject or draft.title} » {when}.",
+        subject = f"« {draft.subject or draft.title} »"
+        audience = [
             f"Cible : {describe_audience(names, list(map(str, excluded_lists)))}.",
             *describe_representatives(selection),
-            describe_kinds(kinds),
-            *(f"Exclus, {reason} : {format_thousands(count)}." for reason, count in exclusions.most_common()),
         ]
-        if previous := count_previous_recipients(draft, lists, saved_lists, excluded_lists, user=user):
-            people = format_large_count(previous, "personne", "personnes")
-            sentences.append(f"Le numéro précédent a été envoyé à {people}.")
-        if kinds.total() >= MIN_SIZE_FOR_FIRST_BATCH:
-            sentences.append(
-                "Quelques personnes le recevront d’abord, les autres dix minutes après, pour vous laisser le "
-                "temps de repérer une erreur."
-            )
+        is_hidden = is_count_hidden(draft, selection, user)
+        if is_hidden:
+            sentences = [f"{subject} partira {when}.", *audience, HIDDEN_COUNT_MESSAGE]
+        else:
+            number = sum(not recipient.exclusion_reason for recipient in candidates)
+            previous = count_previous_recipients(draft, lists, saved_lists, excluded_lists, user=user)
+            sentences = [
+                f"{format_large_count(number, 'personne recevra', 'personnes recevront')} {subject} {when}.",
+                *audience,
+                *_describe_counts(candidates, previous),
+            ]
         if draft.newsletter.sending_hours == Newsletter.SendingHours.OFFICE:
             sentences.append("L’envoi n’a lieu que du lundi au vendredi, entre 8 h et 19 h.")
         is_public = gets_public_page(draft.newsletter, lists)
@@ -278,7 +301,9 @@ class SendIssueView(IssueActionView):
             sentences.append(NO_MAIL_SERVER_MESSAGE)
         if scheduled_at:
             sentences.append(
-                "Ces nombres sont ceux d’aujourd’hui : la liste sera établie au départ de l’envoi."
+                "La liste sera établie au départ de l’envoi."
+                if is_hidden
+                else "Ces nombres sont ceux d’aujourd’hui : la liste sera établie au départ de l’envoi."
             )
             sentences.append("Vous pouvez le corriger jusque-là : la dernière version enregistrée partira.")
         else:

@@ -21,7 +21,8 @@ CONDITIONS = {
     "group_role": ({"is": "group", "now": True}, "role"),
     "body": ({"is": "seat", "now": True}, "body"),
     "course": ({"is": "training", "where": {"outcome": ["attended"]}}, "course"),
-    "letter": ({"is": "subscription", "now": True}, "newsletter"),
+    # A segment kept whoever had since refused all newsletters, unlike the condition "subscription".
+    "letter": ({"is": "subscription_choice", "where": {"choice": ["last_subscribed"]}}, "newsletter"),
     "consent": ({"is": "consent", "now": True, "where": {"answer": ["given"]}}, "purpose"),
     "person_tag": ({"is": "tag"}, "tag"),
     "organisation_tag": ({"is": "tag"}, "tag"),

@@ -101,16 +101,30 @@ def prepare_campaign(
 
 def check_resending_allowed(issue: IssuePage, user: User | None) -> None:
     """Raise BusinessRuleError if « déjà reçu » would tell a user who is in a list that they may not read."""
-    earlier = _get_confidential_campaigns(issue)
-    if user and earlier.exclude(pk__in=earlier.readable_by(user).values("pk")).exists():
+    if (
+        user
+        and _get_unreadable_campaigns(issue, user)
+        .filter(is_confidential=True)
+        .exclude(approved_by=user)
+        .exists()
+    ):
         raise BusinessRuleError(
             "Ce numéro est déjà parti à une liste que vos rôles ne permettent pas de lire. Demandez ce "
             "nouvel envoi à la personne qui a fait le premier, ou copiez le numéro."
         )
 
 
-def _get_confidential_campaigns(issue: IssuePage) -> CampaignQuerySet:
-    return Campaign.objects.filter(issue=issue.pk, is_confidential=True).exclude(released_at=None)
+def is_count_hidden(issue: IssuePage, selection: Selection, user: User) -> bool:
+    """Return whether the number of recipients, or of « déjà reçu », tells of a list closed to a sender."""
+    return selection.is_hidden or _get_unreadable_campaigns(issue, user).exists()
+
+
+def _get_released_campaigns(issue: IssuePage) -> CampaignQuerySet:
+    return Campaign.objects.filter(issue=issue.pk).exclude(released_at=None)
+
+
+def _get_unreadable_campaigns(issue: IssuePage, user: User) -> CampaignQuerySet:
+    return _get_released_campaigns(issue).exclude(pk__in=Campaign.objects.readable_by(user).values("pk"))
 
 
 def _lock_lists(saved_lists: Collection[SavedList]) -> list[SavedList]:
@@ -124,7 +138,7 @@ def _lock_lists(saved_lists: Collection[SavedList]) -> list[SavedList]:
 
 
 def _record_lists(campaign: Campaign, selection: Selection, user: User | None) -> None:
-    """Store the lists of a campaign under their present names, and whether it is confidential."""
+    """Store the lists of a campaign under their present names, and who may not read its recipients."""
     if not campaign.released_at:
         campaign.saved_lists.all().delete()
         CampaignList.objects.bulk_create(
@@ -137,9 +151,13 @@ def _record_lists(campaign: Campaign, selection: Selection, user: User | None) -
             for is_excluded, opened in ((False, selection.included), (True, selection.excluded))
             for members in opened
         )
-    if _get_confidential_campaigns(campaign.issue).exists() or is_confidential(selection, user):
+    follows_confidential = _get_released_campaigns(campaign.issue).filter(is_confidential=True).exists()
+    if follows_confidential or is_confidential(selection, user):
         campaign.is_confidential = True
         campaign.save(update_fields=["is_confidential"])
+    if user and is_count_hidden(campaign.issue, selection, user):
+        campaign.is_hidden_from_sender = True
+        campaign.save(update_fields=["is_hidden_from_sender"])
 
 
 @transaction.atomic

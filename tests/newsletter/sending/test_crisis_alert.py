@@ -177,11 +177,12 @@ def test_alert_goes_to_a_saved_list_less_another(site, everybody, press, staff_c
     everyone = create_list(name="Tous", contacts=["press"])
     data = ANNOUNCEMENT | {"audiences": [], "saved_lists": [everyone.pk], "excluded_lists": [press.pk]}
     officer = staff_client(Role.COMMUNICATION_OFFICER)
-    assert "Vos rôles ne permettent pas" in officer.post("/admin/crisis/annoncer/", data).text
+    assert "Un e-mail sera envoyé immédiatement." in officer.post("/admin/crisis/annoncer/", data).text
     administrator = staff_client(Role.NETWORK_ADMINISTRATOR)
     assert "immédiatement à 2 personnes" in administrator.post("/admin/crisis/annoncer/", data).text
-    administrator.post("/admin/crisis/annoncer/", data | {"seen": "1"})
+    officer.post("/admin/crisis/annoncer/", data | {"seen": "1"})
     campaign = Campaign.objects.get()
+    assert not campaign.is_readable_by(campaign.approved_by)
     assert (campaign.audience, campaign.is_public) == ("Tous, sauf Presse", False)
     queued = campaign.deliveries.filter(state="queued").values_list("address", flat=True)
     assert set(queued) == {"personne-muette@exemple.invalid", "sans-la-lettre@exemple.invalid"}

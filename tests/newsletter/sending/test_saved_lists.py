@@ -12,10 +12,12 @@ from cms.backoffice.models import SavedList
 from cms.backoffice.roles import Role
 from cms.backoffice.saved_lists.services import delete_list
 from cms.core.errors import BusinessRuleError
+from newsletter.audiences.services.saved_lists import NO_SAVED_LISTS, select_lists
 from newsletter.sending.backoffice.issue_editor import SendingForm
 from newsletter.sending.models import Campaign
 from newsletter.sending.services.campaign_actions import send_issue, start_due_campaigns
 from newsletter.sending.services.past_campaigns import count_issue_recipients
+from newsletter.sending.services.preparing import is_count_hidden
 from newsletter.sending.templatetags.issue_sending import issue_sending, issue_status
 from tests import factories
 from tests.association.questions.helpers import ask
@@ -74,6 +76,19 @@ def test_scheduled_campaign_stops_if_its_excluded_list_cannot_be_read(scheduled,
     assert "Presse" in campaign.pause_reason and reason in campaign.pause_reason
 
 
+def test_communication_writes_to_the_managers_lists_without_learning_their_number(
+    scheduled, create_staff_user
+):
+    officer = create_staff_user(Role.COMMUNICATION_OFFICER)
+    Campaign.objects.update(approved_by=officer)
+    campaign = start(scheduled)
+    assert [row.address for row in campaign.deliveries.filter(state="queued")] == ["partner@chu.invalid"]
+    assert (campaign.is_readable_by(officer), campaign.is_readable_by(get_sender())) == (False, True)
+    assert is_count_hidden(campaign.issue, NO_SAVED_LISTS, officer)
+    with pytest.raises(BusinessRuleError, match="Vos rôles"):
+        select_lists([create_list(Condition("invoice"), list_name="organisation")], user=officer)
+
+
 def test_deleted_exclusion_stays_ticked_in_the_form_until_it_is_unticked(scheduled, press, rf):
     press.delete()
     initial = issue_sending(scheduled.issue, build_request(rf, get_sender()))["form"].initial
@@ -82,13 +97,14 @@ def test_deleted_exclusion_stays_ticked_in_the_form_until_it_is_unticked(schedul
     assert SendingForm(initial | {"excluded": []}, **options).is_valid()
 
 
-def test_picker_offers_neither_a_colleagues_list_nor_one_that_the_role_cannot_open(
+def test_picker_offers_the_teams_lists_to_every_sender_and_no_colleagues_list(
     newsletter, press, create_staff_user
 ):
     SavedList.objects.exclude(pk=press.pk).delete()
     private = create_list(name="Privée", user=factories.UserFactory())
     officer = create_staff_user(Role.COMMUNICATION_OFFICER)
-    for user, keys in ((get_sender(), ["subscribers", str(press.pk)]), (officer, ["subscribers"])):
+    keys = ["subscribers", str(press.pk)]
+    for user in (get_sender(), officer):
         assert list(dict(SendingForm(newsletter=newsletter, user=user).recipients_field.choices)) == keys
     form = SendingForm({"recipients": [private.pk]}, newsletter=newsletter, user=get_sender())
     assert not form.is_valid() and "Privée" not in str(form)

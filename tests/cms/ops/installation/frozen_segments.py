@@ -43,7 +43,11 @@ def check_conversion() -> None:
         user.groups.add(Group.objects.get(name=role.label))
         for name, by_newsletter in frozen["recipients"].items():
             for slug, ranks in by_newsletter.items():
-                expected = {mailbox: _adapt(frozen["reasons"][rank]) for mailbox, rank in ranks.items()}
+                consenting = frozen["recipients"]["consent"][slug]
+                expected = {
+                    mailbox: _adapt(frozen["reasons"][rank], has_consented=mailbox in consenting)
+                    for mailbox, rank in ranks.items()
+                }
                 found = _find_reasons(Newsletter.objects.get(slug=slug), lists[name], user)
                 assert found == expected, (role, name, slug, found.items() ^ expected.items())
     converted = lists["or"]
@@ -55,9 +59,9 @@ def check_conversion() -> None:
     assert entry.object_id == str(converted.pk)
 
 
-def _adapt(reason: str) -> str:
-    """Where it had nothing to quote, 1.2.0 gave either of two general reasons. A list gives one."""
-    return REASON_WORKS_WITH_NETWORK if reason == REASON_CONSENTED else reason
+def _adapt(reason: str, *, has_consented: bool) -> str:
+    """With nothing to quote, 1.2.0 told only some of those who consented that they had. A list tells all."""
+    return REASON_CONSENTED if has_consented and reason == REASON_WORKS_WITH_NETWORK else reason
 
 
 def _find_reasons(newsletter: Newsletter, saved_list: SavedList, user: User) -> dict[str, str]:

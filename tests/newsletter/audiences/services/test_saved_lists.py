@@ -5,6 +5,7 @@ import pytest
 from association.custom_fields.models import CustomField
 from association.involvements.asking import NOW
 from association.people.models import Person, PersonEmail, Profession
+from association.people.services.consents import record_consent
 from association.questions.question import Condition, Group
 from cms.backoffice.roles import Role
 from cms.backoffice.saved_lists.opening import open_list
@@ -14,6 +15,7 @@ from newsletter.audiences.backoffice.list_picker import describe_representatives
 from newsletter.audiences.services.recipients import (
     IN_EXCLUDED_LIST,
     READER_NOT_SUBSCRIBED,
+    REASON_CONSENTED,
     REASON_WORKS_WITH_NETWORK,
     UNCONFIRMED_IDENTITY_REASON,
 )
@@ -145,6 +147,8 @@ def test_footer_quotes_the_values_of_the_person_and_nothing_of_the_staffs_own(ne
     group = factories.create_working_group(name="Thorax")
     create_person("both", custom_values={tag: "oui"}).professions.add(held)
     create_person("tagged", custom_values={tag: "oui"})
+    consenting = create_person("consenting", custom_values={tag: "oui"})
+    record_consent(person=consenting, purpose="newsletters", given=True, source="space")
     factories.create_group_role(group, create_person("member"))
     alternatives = [
         Group([having("profession", held, lacked), having("tag", tag)]),
@@ -155,5 +159,6 @@ def test_footer_quotes_the_values_of_the_person_and_nothing_of_the_staffs_own(ne
     assert {row.address.partition("@")[0]: row.reason for row in rows} == {
         "both": f"votre profil correspond à ses destinataires (profession : {held})",
         "tagged": REASON_WORKS_WITH_NETWORK,
+        "consenting": REASON_CONSENTED,
         "member": "votre profil correspond à ses destinataires (groupe de travail : Thorax)",
     }
