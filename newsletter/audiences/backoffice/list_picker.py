@@ -122,6 +122,9 @@ def _format_label(saved_list: SavedList, *, can_open: bool) -> str:
         name += " (représentants de ces organisations)"
     if not can_open:
         return name
+    # The label is a flex container, which would put the name and the link in two columns.
     return format_html(
-        '{} · <a href="{}" target="_blank">voir les noms</a>', name, saved_list.get_backoffice_url()
+        '<span>{} · <a href="{}" target="_blank">voir les noms</a></span>',
+        name,
+        saved_list.get_backoffice_url(),
     )

@@ -151,8 +151,9 @@ def test_editor_who_may_not_send_can_neither_send_nor_change_a_scheduled_issue(
 def test_communication_officer_tests_sends_and_cancels_without_seeing_addresses(staff_client, draft, press):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
     assert "Un test a été préparé" in press_button(officer, draft, "test", test_to="a@exemple.invalid").text
-    assert "Vos rôles" in officer.post(f"/admin/lettres/{draft.pk}/envoi/?recipients={press.pk}").text
     create_preference(create_contact("reader"), draft.newsletter, True)
+    confirmation = officer.get(f"/admin/lettres/{draft.pk}/envoi/?recipients={press.pk}").text
+    assert "mais pas de les lire" in confirmation and "presse (" not in confirmation
     officer.post(f"/admin/lettres/{draft.pk}/envoi/?recipients=subscribers")
     campaign = Campaign.objects.get(state="sending")
     for path in ("", f"inspect/{campaign.pk}/", f"destinataires/{campaign.pk}/"):
