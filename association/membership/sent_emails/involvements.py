@@ -65,10 +65,7 @@ class SentEmails(Involvement[Message]):
 
     def get_links(self, asking: Asking, period: Period) -> list[Link]:
         """One e-mail may concern several records. Terms and addresses then stand for their last e-mail."""
-        messages = self.filter_by_period(self.get_rows(), period, asking)
-        # Whoever follows the members may know when one was last written to, though not about what.
-        if asking.is_person or not asking.user.has_perm("membership.view_membership"):
-            messages = self.filter_readable(messages, asking.user)
+        messages = self.filter_by_period(self.filter_readable(self.get_rows(), asking.user), period, asking)
         if not asking.is_person:
             messages = messages.exclude(kind__in=kinds.get_short_lived_codes())
         to_records = messages.filter(recipient_type=ContentType.objects.get_for_model(asking.model))

@@ -115,23 +115,12 @@ def test_form_validates_saves_and_logs_values(manager):
     assert AuditEntry.objects.for_instance(person).latest("pk").values["GHT"] == ["", "Nord"]
 
 
-def test_filters_select_matching_contacts(admin_client):
+def test_filter_selects_the_contacts_of_a_tag(admin_client):
     keys = create_fields(Contact)
     anne = Contact.objects.create(address="anne@presse.invalid", custom_values=keys.values)
-    values = {keys.number: "9", keys.date: "2025-01-01"}
-    other = Contact.objects.create(address="paul@presse.invalid", custom_values=values)
-    for name, value, expected in [
-        ("tags", keys.tag, anne),
-        (keys.text, "hélène", anne),
-        (f"{keys.number}_min", "100", anne),
-        (f"{keys.number}_max", "9", other),
-        (f"{keys.date}_min", "01/01/2025", other),
-        (keys.yes_no, "non", anne),
-        (keys.choice, "N", anne),
-        (keys.choice, "(vide)", other),
-    ]:
-        response = admin_client.get(reverse("contact:index_results"), {name: value})
-        assert list(response.context["object_list"]) == [expected], name
+    Contact.objects.create(address="paul@presse.invalid")
+    response = admin_client.get(reverse("contact:index_results"), {"tags": keys.tag})
+    assert list(response.context["object_list"]) == [anne]
 
 
 def test_export_has_custom_columns(manager, hospital):

@@ -115,7 +115,7 @@ def test_year_without_note_ignores_the_notes_of_sites(user):
     assert read_names(convert(user, "membership", {"inactive": "note"}), user) == "A"
 
 
-def test_year_without_email_counts_those_that_the_role_may_not_read(user):
+def test_year_without_email_does_not_reveal_those_that_the_role_may_not_read(user):
     member = create_membership(display_name="A").organisation
     hidden_kind = next(code for code in get_hidden_codes(user) if code not in get_short_lived_codes())
     Message.objects.create(
@@ -124,7 +124,7 @@ def test_year_without_email_counts_those_that_the_role_may_not_read(user):
         recipient_type=ContentType.objects.get_for_model(member),
         recipient_id=member.pk,
     )
-    assert read_names(convert(user, "membership", {"inactive": "email"}), user) == ""
+    assert read_names(convert(user, "membership", {"inactive": "email"}), user) == "A"
 
 
 def test_converted_list_keeps_its_columns_and_a_name_of_its_own(user):
