@@ -217,6 +217,8 @@ class SendIssueView(IssueActionView):
     form_class = SendingForm
     icon = "mail"
     template_name = "newsletter/sending/backoffice/confirm.html"
+    #: Why the issue cannot be sent as chosen, which `get_consequences()` finds out.
+    refusal = ""
 
     @property
     def label(self):
@@ -256,7 +258,8 @@ class SendIssueView(IssueActionView):
     def get_consequences(self):
         form = self.get_form()
         if not form.is_valid():
-            return [error for errors in form.errors.values() for error in errors]
+            self.refusal = " ".join(error for errors in form.errors.values() for error in errors)
+            return []
         draft = self.draft
         user = self.request.user
         saved_lists = form.get_saved_lists()
@@ -270,7 +273,8 @@ class SendIssueView(IssueActionView):
             selected = get_candidates(draft.newsletter, selection, lists=lists)
             candidates = exclude_previous_recipients(draft, selected)
         except BusinessRuleError as error:
-            return [str(error)]
+            self.refusal = str(error)
+            return []
         when = f"le {french_date(scheduled_at, 'j F Y à H:i')}" if scheduled_at else "maintenant"
         subject = f"« {draft.subject or draft.title} »"
         audience = [

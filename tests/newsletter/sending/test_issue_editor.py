@@ -196,7 +196,9 @@ def test_sending_is_confirmed_once_after_the_checks(manager_client, draft, press
     unfinished = press_button(manager_client, draft, "send", preheader="[à compléter]", recipients=press.pk)
     assert re.search(r"ne peut pas encore partir\. [^<]*à compléter", unfinished.text)
     assert "à venir" in press_button(manager_client, draft, "send", scheduled_at="2020-01-01T09:00").text
-    assert "Cochez au moins une case" in get_html(manager_client.post(reverse("issue_send", args=[draft.pk])))
+    refusal = get_html(manager_client.post(reverse("issue_send", args=[draft.pk])))
+    assert "Cochez au moins une case" in refusal
+    assert "Modifier mes choix" in refusal
     confirmation = press_button(manager_client, draft, "send", preheader="", recipients=press.pk)
     assert "2 personnes recevront" in get_html(confirmation)
     assert not Campaign.objects.exists()
