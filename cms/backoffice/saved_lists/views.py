@@ -105,10 +105,11 @@ class SaveListView(SavedListView):
         name = f"replaces_{namesake.pk}"
         if name in self.request.POST:
             return
+        sharing = "" if namesake.user_id else " Elle restera partagée."
         self.form.fields[name] = forms.BooleanField(
             label=f"Remplacer la liste « {namesake} »",
             required=False,
-            help_text=escape(describe_list(namesake)),
+            help_text=escape(describe_list(namesake) + sharing),
         )
         raise BusinessRuleError(
             "Une liste porte déjà ce nom : changez de nom, ou confirmez son remplacement."
@@ -127,9 +128,6 @@ class EditListView(SavedListView):
 
     def get_initial(self) -> dict[str, Any]:
         return {"name": self.saved_list.name, "is_shared": self.saved_list.user_id is None}
-
-    def get_consequences(self) -> list[str]:
-        return ["Pour changer ses conditions, ouvrez-la, modifiez-la, puis enregistrez-la sous le même nom."]
 
     def perform(self, data: dict[str, Any]) -> SavedList:
         return services.edit_list(saved_list=self.saved_list, user=self.request.user, **data)
