@@ -106,7 +106,7 @@ class GroupAction(ListAction):
         source = self.data["source"]
         if not source.meetings.awaited().exists():
             return ""
-        return f"Leurs convocations aux réunions suivantes de « {source} » sont annulées par e-mail."
+        return f"Les convocations aux réunions suivantes de « {source} » sont annulées par e-mail."
 
     def warn_if_no_lead_remains(self, targets: Sequence[Target]) -> list[str]:
         source = self.data["source"]
@@ -232,7 +232,7 @@ class MoveToGroup(GroupAction):
             f"À partir du {french_date(self.data['on'])}, « {self.data['destination']} » accueille "
             f"{format_count(len(targets), 'personne')} du groupe « {self.data['source']} ».",
             "Chaque personne garde son rôle, sa date de fin et l’organisation qu’elle représente. "
-            "Un animateur n’anime pas son nouveau groupe.",
+            "Un animateur devient simple membre, et le reste si vous revenez en arrière.",
             *self.warn_if_no_lead_remains(targets),
         ]
 

@@ -117,9 +117,10 @@ class PrintLetters(PrintAction):
         sides = "en recto verso" if self.letter.is_two_sided else "en recto seul"
         is_split = len(targets) * len(self.sample) > MAX_PAGES_PER_FILE
         holder = "Une archive ZIP de plusieurs PDF" if is_split else "Le PDF"
+        length = "d’une page" if len(self.sample) == 1 else f"de {len(self.sample)} pages"
         return [
-            f"{holder} contient {format_count(len(targets), 'courrier')} de "
-            f"{format_count(len(self.sample), 'page')}, {sides}, pour des enveloppes DL à fenêtre.",
+            f"{holder} contient {format_count(len(targets), 'courrier')} {length}, "
+            f"{sides}, pour des enveloppes DL à fenêtre.",
             ACTUAL_SIZE_ADVICE,
             "Le courrier est noté sur la fiche de chaque destinataire.",
         ]
