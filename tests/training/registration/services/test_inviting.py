@@ -145,7 +145,10 @@ def test_whoever_is_invited_after_a_move_is_not_told_of_it(event, staff):
     move(event, 58)
     with record_effects() as effects:
         invite(event, create_nurse("Blanc"), staff)
-    assert (list(get_notices(effects)), announce()) == (["aubry@chu.invalid"], {})
+    assert list(get_notices(effects)) == ["aubry@chu.invalid"]
+    with record_effects() as effects:
+        inviting.notify_invitees_of_changes(session=reload(event))
+    assert (effects.actions, effects.emails) == ([], [])
 
 
 def test_cancellation_withdraws_unsent_invitations_and_follows_the_others(event, staff):
