@@ -8,6 +8,7 @@ from association.merging.steps import MergeSides, MoveStep
 IGNORED_COLUMNS = {
     ("core.AuditEntry", "object_id"): "never rewritten: the surviving record's history shows both",
     ("backoffice.DeletedRecord", "object_id"): "what is in the bin is gone: nothing of it merges",
+    ("backoffice.ListActionLine", "object_id"): "a report says whom it acted on, and is kept seven days",
     ("imports.ImportRow", "object_id"): "what a file said stays; undoing it sees the record is gone",
     ("search.SearchEntry", "record_id"): "written again by the search when the record changes or goes",
     ("traffic.Downloads", "object_id"): "counts files of the site, and no record that merges",

@@ -13,6 +13,8 @@ from association.people.services.affiliations import begin_affiliation
 from association.people.services.consents import record_consent
 from association.people.services.declarations import declare_interests
 from association.people.services.public_profiles import set_public_profile
+from association.questions.lists import build_list_url
+from association.questions.question import Condition
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from tests.factories import OrganisationFactory, create_person
@@ -82,7 +84,8 @@ def test_large_hospital_lists_its_first_posts_and_leads_to_the_others(administra
     holdings = Story(hospital, administrator).get_holdings()
     (posts,) = [holding for holding in holdings if holding.involvement.code == "post"]
     assert (len(posts.sentences), posts.unlisted_count) == (50, 3)
-    assert posts.actions[0].url.endswith(f"?organisation={hospital.pk}")
+    works_there = Condition("organisation", {"organisation": [str(hospital.pk)]})
+    assert posts.actions[0].url == build_list_url("person", works_there)
 
 
 def test_post_offers_the_actions_that_its_state_and_the_role_allow(administrator, create_staff_user):
