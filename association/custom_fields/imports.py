@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property
 from types import SimpleNamespace
+from typing import Any
 
 from django.db.models import Model
 from import_export import resources
@@ -145,7 +146,7 @@ class CustomFieldsFormatMixin:
     def suggest_columns(self, headings):
         return dict.fromkeys(self.find_computed_headings(headings), "")
 
-    def find_computed_headings(self, headings: Iterable[str]) -> list[str]:
+    def find_computed_headings(self: Any, headings: Iterable[str]) -> list[str]:
         """Return those that the list of these records exports, and that no column of the format reads."""
         summaries = [summary for involvement in get_all_involvements() for summary in involvement.columns]
         computed = {"À la date du", *self.resource_class.exported_headings}

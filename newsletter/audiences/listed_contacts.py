@@ -69,7 +69,7 @@ class ListedContacts(companions.Companions):
             owned = Contact.objects.with_owner().filter(owner_id__in=left_out.values("pk"))
             contacts = contacts.exclude(pk__in=owned.values("pk"))
         if self.view.is_searching:
-            contacts = search_words(contacts, ("search_text",), self.view.search_query)
+            return search_words(contacts, ("search_text",), self.view.search_query)
         return contacts
 
     @cached_property
@@ -95,7 +95,7 @@ class ListedContacts(companions.Companions):
         if not self.is_allowed or self.view.filter_errors:
             return []
         answerer = self.view.answerer
-        wanted = set()
+        wanted: set[str] = set()
         for condition in _get_wanted(self.view.question):
             criterion = answerer.criteria.get(condition.code)
             for code, values in condition.values.items():

@@ -66,9 +66,10 @@ def get_exported_models() -> list[type[models.Model]]:
         for model in app.get_models()
         if model._meta.managed and not model._meta.proxy
     ]
+    project_models.append(SavedList)
     return [
         model
-        for model in [*project_models, SavedList, *map(apps.get_model, THIRD_PARTY_MODELS)]
+        for model in [*project_models, *map(apps.get_model, THIRD_PARTY_MODELS)]
         if not issubclass(model, (Page, Task))
         and model._meta.label_lower not in confidential
         and model._meta.db_table not in excluded_tables

@@ -88,7 +88,7 @@ def _quote(part: Condition | Group, answerer: Answerer, person_ids: set[int]) ->
         return {}
     if isinstance(part, Condition):
         return _quote_condition(part, answerer, person_ids)
-    quotes = defaultdict(list)
+    quotes: dict[int, list[str]] = defaultdict(list)
     remaining = set(person_ids)
     for child in part.parts:
         matching = person_ids

@@ -6,7 +6,7 @@ The buttons of the « Test et envoi » panel submit the editor's own form, so 
 from collections import Counter
 from collections.abc import Sequence
 from functools import cached_property
-from typing import Any
+from typing import Any, cast
 from urllib.parse import urlencode
 
 from django import forms
@@ -167,7 +167,7 @@ def handle_sending_buttons(request: HttpRequest, page: Page) -> HttpResponse | N
     if button == "test":
         form = TestRecipientsForm(request.POST)
     else:
-        form = SendingForm(request.POST, newsletter=page.newsletter, user=request.user)
+        form = SendingForm(request.POST, newsletter=page.newsletter, user=cast(User, request.user))
     query = _encode_choices(request.POST)
     if not form.is_valid():
         messages.error(request, " ".join(error for errors in form.errors.values() for error in errors))

@@ -1,6 +1,7 @@
 """Views that announce, update and end a crisis. An announcement has a form, then a preview to confirm."""
 
 from dataclasses import replace
+from typing import Any
 
 from django import forms
 from django.http import QueryDict
@@ -71,7 +72,9 @@ class AnnouncementForm(forms.Form):
         announcement = Announcement(data["title"], data["message"], data["text"], author=self.user)
         if not data["send_email"]:
             return announcement
-        lists = {name: tuple(field.get_lists(data[name])) for name, field in self.list_fields.items()}
+        lists: dict[str, Any] = {
+            name: tuple(field.get_lists(data[name])) for name, field in self.list_fields.items()
+        }
         return replace(announcement, audiences=tuple(data["audiences"]), **lists)
 
     def clean_text(self):
