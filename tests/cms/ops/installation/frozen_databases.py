@@ -64,7 +64,8 @@ def check_upgrade(version: str, report_path: str, *labels: str) -> None:
         if model._meta.can_migrate(connection):
             list(model._base_manager.all())
     assert [row for row in ContentType.objects.all() if row.model_class() is None] == []
-    report = {"definitions": contents.list_definitions(), "rows": contents.list_rows(labels)}
+    rows = frozen_segments.remove_added_values(contents.list_rows(labels))
+    report = {"definitions": contents.list_definitions(), "rows": rows}
     Path(report_path).write_text(json.dumps(report))
     if version == frozen_segments.VERSION:
         frozen_segments.check_conversion()

@@ -6,6 +6,7 @@ newsletters, with the reason that their footer gave. Neither can change.
 """
 
 import json
+import re
 
 from django.contrib.auth.models import Group
 from django.contrib.contenttypes.models import ContentType
@@ -29,10 +30,19 @@ from tests.cms.ops.installation.releases import RELEASED_DIR
 VERSION = "1.2.0"
 DOMAIN = "@segments.invalid"
 BROKEN_NAMES = {"deleted choice", "deleted group", "deleted tag"}
+#: The professions, specialties and types of organisation that the segments add to the shipped ones.
+ADDED_CODE_PATTERN = re.compile(r", code=(S|segment-)\d,")
 
 
 def load() -> None:
     sql_dumps.load((RELEASED_DIR / f"{VERSION}-segments.sql").read_text())
+
+
+def remove_added_values(rows: dict[str, list[str]]) -> dict[str, list[str]]:
+    """Return the result of `list_rows()` without the reference values that `load()` added."""
+    return {
+        label: [row for row in texts if not ADDED_CODE_PATTERN.search(row)] for label, texts in rows.items()
+    }
 
 
 def check_conversion() -> None:
