@@ -180,7 +180,7 @@ def test_alert_goes_to_a_saved_list_less_another(site, everybody, press, staff_c
     assert "Un e-mail sera envoyé immédiatement." in officer.post("/admin/crisis/annoncer/", data).text
     administrator = staff_client(Role.NETWORK_ADMINISTRATOR)
     assert "immédiatement à 2 personnes" in administrator.post("/admin/crisis/annoncer/", data).text
-    officer.post("/admin/crisis/annoncer/", data | {"seen": "1"})
+    staff_client(Role.COMMUNICATION_OFFICER).post("/admin/crisis/annoncer/", data | {"seen": "1"})
     campaign = Campaign.objects.get()
     assert not campaign.is_readable_by(campaign.approved_by)
     assert (campaign.audience, campaign.is_public) == ("Tous, sauf Presse", False)

@@ -68,7 +68,7 @@ def test_bulk_cancellation_asks_about_the_late_rows_and_charges_only_them(event,
         manager = staff_client(Role.TRAINING_MANAGER)
         preview = manager.get(url, selection).context
         assert preview["form"]["keeps_fee"].value()
-        assert ["reste dû" in " ".join(row.sentences) for row in preview["outcomes"]] == [False, True]
+        assert ["reste dû" in row.text for row in preview["lines"]] == [False, True]
         manager.post(url, selection | {"keeps_fee": True})
     assert not Registration.objects.not_withdrawn()
     assert list(fees_to_invoice()) == [late.fee]

@@ -49,11 +49,11 @@ def test_approval_from_the_list_reports_who_is_on_the_waiting_list(manager, aski
     url = reverse("registration:valider_bulk")
     data = {"selected": list(asking.registrations.order_by("pk").values_list("pk", flat=True))}
     assert manager.get(url, data).text.count("s’il reste une place") == 3
-    outcomes = manager.post(url, data, follow=True).context["outcomes"]
-    assert [outcome.sentences for outcome in outcomes] == [
-        ["L’inscription est confirmée."],
-        ["L’inscription est confirmée."],
-        ["La personne est en liste d’attente."],
+    lines = manager.post(url, data, follow=True).context["lines"]
+    assert [line.text for line in lines] == [
+        "L’inscription est confirmée.",
+        "L’inscription est confirmée.",
+        "La personne est en liste d’attente.",
     ]
 
 
