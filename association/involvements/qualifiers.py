@@ -19,6 +19,7 @@ from association.involvements.asking import Asking, QuestionError, build_days_fi
 from cms.backoffice.fields import DateField
 from cms.core.cleaners import fold_text
 from cms.core.french import french_date
+from cms.core.merged_records import get_successor_pk
 from cms.core.primary_keys import parse_pk
 from cms.documents.cell_text import format_cell
 
@@ -79,8 +80,8 @@ class Selection(Qualifier):
         labels = self.get_labels(values, asking)
         if not labels.keys() >= set(values):
             raise QuestionError(
-                f"« {self.label} » cite une valeur qui a été supprimée ou fusionnée, ou que vos rôles ne "
-                "permettent pas de lire."
+                f"« {self.label} » cite une valeur qui a été supprimée, ou que vos rôles ne permettent "
+                "pas de lire."
             )
         return [labels[value] for value in values]
 
@@ -126,6 +127,27 @@ class Records(Selection):
 
     def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
         return rows.filter(Q((f"{self.path}__in", values)))
+
+
+@dataclass(frozen=True)
+class MergeableRecords(Records):
+    """A foreign key to organisations or people. A merged one stands for the record that remains."""
+
+    def _follow_merges(self, values: Sequence[str], asking: Asking) -> dict[str, str]:
+        """Return the present key of each value that has one."""
+        model = self.get_records(asking).model
+        keys = [value for value in values if parse_pk(value)]
+        existing = set(map(str, model._base_manager.filter(pk__in=keys).values_list("pk", flat=True)))
+        present = {key: key if key in existing else get_successor_pk(model, key) for key in keys}
+        return {key: str(successor) for key, successor in present.items() if successor}
+
+    def get_labels(self, values: Sequence[str], asking: Asking) -> dict[str, str]:
+        keys = self._follow_merges(values, asking)
+        labels = super().get_labels(list(keys.values()), asking)
+        return {value: labels[key] for value, key in keys.items() if key in labels}
+
+    def filter(self, rows: QuerySet[Any], values: Sequence[str], asking: Asking) -> QuerySet[Any]:
+        return super().filter(rows, list(self._follow_merges(values, asking).values()), asking)
 
 
 @dataclass(frozen=True)

@@ -4,7 +4,15 @@ from django.db.models import Q, QuerySet, TextChoices, Value
 from django.db.models.functions import Concat
 
 from association.involvements.asking import Asking, Link
-from association.involvements.qualifiers import Case, Cases, Choices, DateRange, Records, Text
+from association.involvements.qualifiers import (
+    Case,
+    Cases,
+    Choices,
+    DateRange,
+    MergeableRecords,
+    Records,
+    Text,
+)
 from association.organisations.models import Department, Organisation, OrganisationType, TerritorySettings
 from association.questions.criteria import (
     Field,
@@ -102,7 +110,7 @@ register(
     ),
     Field(
         "l’entité juridique",
-        Records(
+        MergeableRecords(
             "legal_entity",
             "Entité juridique",
             "parent",

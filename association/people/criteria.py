@@ -3,7 +3,7 @@
 from django.db.models import F, Q, QuerySet
 
 from association.involvements.asking import Asking, Link
-from association.involvements.qualifiers import Choices, DateRange, NormalisedText, Records
+from association.involvements.qualifiers import Choices, DateRange, MergeableRecords, NormalisedText, Records
 from association.organisations.criteria import build_department_qualifier, get_organisations
 from association.organisations.models import OrganisationType
 from association.people.experts import get_expert_profiles
@@ -19,6 +19,7 @@ from association.questions.criteria import (
 from association.records.names import normalize_for_search
 from cms.core.dated import active_on_q
 
+HAS_PENDING_PROFILE = Q(public_profile__published=True) & ~Q(to_confirm="")
 IN_USE = Q(in_use=True)
 HAS_STAFF = Q(pk__in=Affiliation.objects.values("organisation")) | Q(
     pk__in=Affiliation.objects.values("organisation__parent")
@@ -69,7 +70,7 @@ register(
     ),
     Field(
         "l’organisation",
-        Records("organisation", "Organisation", "employer", get_organisations, HAS_STAFF),
+        MergeableRecords("organisation", "Organisation", "employer", get_organisations, HAS_STAFF),
         link_employers,
     ),
     Field(
@@ -111,6 +112,12 @@ register(
     ),
     Trait("account", "Compte", "un compte", link_records(Q(user__isnull=False))),
     Trait("to_confirm", "Identité à confirmer", "une identité à confirmer", link_records(~Q(to_confirm=""))),
+    Trait(
+        "pending_profile",
+        "Fiche publique en attente",
+        "une fiche publique en attente de confirmation d’identité",
+        link_records(HAS_PENDING_PROFILE),
+    ),
     Field(
         "le motif de départ",
         Choices("departure", "Départ ou décès", "departure_reason", Person.DepartureReason.choices),

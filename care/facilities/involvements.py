@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from association.involvements.events import ALL_EVENTS, EventKind
-from association.involvements.qualifiers import Choices, NumberRange, Records, YearRange
+from association.involvements.qualifiers import Choices, MergeableRecords, NumberRange, Records, YearRange
 from association.involvements.registry import Action, Involvement, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties, describe_period
 from association.organisations.models import CancerActivity, Organisation
@@ -33,7 +33,7 @@ class CentreAttachments(Involvement[CentreAttachment]):
     outcomes = {EventKind.ABSORPTION: [TransferAttachment(), KeepAttachment(), EndAttachment()]}
     unaffected_by = ALL_EVENTS.difference(outcomes)
     qualifiers = (
-        Records(
+        MergeableRecords(
             "centre",
             "3C",
             "centre",

@@ -5,6 +5,7 @@ from django.urls import reverse
 
 from association.involvements.asking import NOW
 from association.people.accounts.backoffice.pages import get_unlinked_accounts
+from association.people.criteria import HAS_PENDING_PROFILE
 from association.people.models import Affiliation, Person, PersonEmail, User
 from association.questions.lists import build_list_url
 from association.questions.question import Condition
@@ -28,8 +29,8 @@ def people_without_email_panel(user: User) -> dashboard.DashboardPanel:
 def pending_profiles_panel(user: User) -> dashboard.DashboardPanel:
     return dashboard.build_panel(
         "Fiches publiques en attente de confirmation d’identité",
-        Person.objects.exclude(to_confirm="").filter(public_profile__published=True),
-        build_list_url("person", Condition("to_confirm")),
+        Person.objects.filter(HAS_PENDING_PROFILE),
+        build_list_url("person", Condition("pending_profile")),
         max_lines=5,
     )
 

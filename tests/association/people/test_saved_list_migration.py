@@ -106,7 +106,7 @@ def test_list_that_cannot_be_converted_shows_nobody_and_says_why(convert):
     for parameters, reason in [
         ({"custom_999": ["oui"], "account": ["no"]}, "custom_999"),
         ({"lacking": ["autre"]}, "lacking"),
-        ({"organisation": ["999999"]}, "supprimée ou fusionnée"),
+        ({"organisation": ["999999"]}, "supprimée"),
         ({"tags": ["custom_999"]}, "supprimé"),
     ]:
         with pytest.raises(BusinessRuleError, match=reason):

@@ -6,8 +6,10 @@ import pytest
 
 from association.custom_fields.models import CustomField
 from association.involvements.asking import NOW, Asking, QuestionError
+from association.merging.services.merging import merge
 from association.organisations.models import Organisation, OrganisationType
 from association.people.models import Affiliation, Person, PersonEmail, Specialty
+from association.people.services.public_profiles import set_public_profile
 from association.questions.criteria import Criteria
 from association.questions.question import Condition, Group
 from cms.backoffice.roles import Role
@@ -89,6 +91,28 @@ def test_each_field_of_a_person_tells_a_filled_record_from_an_empty_one(user):
     assert ask(Person, user, where("name", "?")) == set()
     assert ask(Person, user, where("created_on", "", today().isoformat())) == {filled, empty}
     assert ask(Person, user, where("departure"), on=today() - timedelta(days=1)) == set()
+
+
+def test_merged_organisation_stands_for_the_one_that_remains(user):
+    survivor, absorbed, other = OrganisationFactory.create_batch(3)
+    people = [
+        Affiliation.objects.create(person=PersonFactory(), organisation=organisation).person
+        for organisation in (survivor, absorbed, other)
+    ]
+    condition = where("organisation", str(absorbed.pk))
+    assert ask(Person, user, condition) == {people[1]}
+
+    merge(model=Organisation, survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+
+    assert ask(Person, user, condition) == set(people[:2])
+
+
+def test_profile_is_pending_only_if_it_is_asked_for_and_the_identity_is_unconfirmed(user):
+    pending, unasked, confirmed = (PersonFactory(to_confirm=reason) for reason in ("work", "work", ""))
+    for person in (pending, unasked, confirmed):
+        set_public_profile(person=person, user=None, published=person != unasked)
+
+    assert ask(Person, user, where("pending_profile")) == {pending}
 
 
 def test_each_field_of_an_organisation_tells_a_filled_record_from_an_empty_one(user):

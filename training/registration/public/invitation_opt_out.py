@@ -32,10 +32,11 @@ class InvitationOptOutView(PersonalLinkMixin, TemplateView):
 
     def post(self, request: HttpRequest, token: str) -> HttpResponse:
         accepts = "accepts" in request.POST
-        if accepts:
-            invitation_refusals.accept_invitations(address=self.address)
-        else:
-            invitation_refusals.refuse_invitations(address=self.address)
+        for address in self.personal_link.get_mailboxes():
+            if accepts:
+                invitation_refusals.accept_invitations(address=address)
+            else:
+                invitation_refusals.refuse_invitations(address=address)
         return self.render_to_response(self.get_context_data(accepts=accepts))
 
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 from html import escape
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 from uuid import uuid4
 
 from django.conf import settings
@@ -68,6 +68,14 @@ class OptOutLink(PersonalLink[CourseSession]):
     def get_allowed_recipients(self) -> set[str]:
         messages = _get_messages(self.target).filter(kind__in=[INVITATION_KIND, NOTICE_KIND])
         return set(messages.values_list("address", flat=True))
+
+    def get_mailboxes(self) -> set[str]:
+        """Return the mailbox of the link, and the present one of the person who was invited there."""
+        address = cast(str, self.recipient)
+        person_type = ContentType.objects.get_for_model(Person)
+        messages = _get_messages(self.target).filter(address=address, recipient_type=person_type)
+        people = Person.objects.filter(pk__in=messages.values("recipient_id")).prefetch_related("emails")
+        return {address, *(person.preferred_email for person in people if person.preferred_email)}
 
 
 def _get_messages(session: CourseSession) -> QuerySet[Message]:

@@ -6,7 +6,9 @@ import pytest
 from django.utils import timezone
 
 from association.correspondence.audiences import Addressee
+from association.people.addresses.doors import change_address
 from association.people.models import Person
+from association.people.services.emails import add_email, set_preferred_email
 from cms.core.dated import today
 from cms.core.french import french_date
 from cms.mail.models import Message
@@ -174,6 +176,25 @@ def test_link_of_an_invitation_stops_invitations_alone_by_post_only(
     assert (get_subscriber_preferences(person), get_opted_out({"aubry@chu.invalid": person})) == ({}, set())
     client.post(url, {"accepts": ""})
     assert find_obstacles(lesson, person) == [""]
+
+
+@pytest.mark.parametrize("is_shared", [False, True])
+@pytest.mark.parametrize("is_replaced", [False, True])
+def test_refusal_follows_a_new_address_unless_the_mailbox_is_shared(event, staff, is_replaced, is_shared):
+    person = create_nurse("Aubry")
+    invite(event, person, staff)
+    if is_shared:
+        add_email(person=create_nurse("Blanc"), address="aubry@chu.invalid")
+    invitation_refusals.refuse_invitations(address="aubry@chu.invalid")
+
+    if is_replaced:
+        change_address(person=person, former="aubry@chu.invalid", address="aubry@ch.invalid", user=None)
+    else:
+        set_preferred_email(email=add_email(person=person, address="aubry@ch.invalid"))
+
+    assert (find_obstacles(event, reload(person)) == [inviting.OPTED_OUT]) != is_shared
+    mailboxes = inviting.OptOutLink(event, "aubry@chu.invalid").get_mailboxes()
+    assert mailboxes == {"aubry@chu.invalid", "aubry@ch.invalid"}
 
 
 def test_contact_without_a_record_can_refuse_too_and_a_restore_keeps_it(event):
