@@ -4,6 +4,7 @@ A server made by deploy/install has a command of the same name, deploy/maillage,
 """
 
 import argparse
+import atexit
 import gc
 import os
 import sys
@@ -121,6 +122,7 @@ def get_folder_name() -> str:
 def execute(command_line: list[str]) -> None:
     """Run Django's command line."""
     gc.set_threshold(20_000)  # As for gunicorn: with the default, collecting takes a fifth of `prepare`.
+    atexit.register(gc.freeze)  # Python would spend over a second freeing the classes of a process that ends.
     try:
         execute_from_command_line(command_line)
     except (ImproperlyConfigured, OSError) as error:
