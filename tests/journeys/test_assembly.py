@@ -15,7 +15,7 @@ from tests.browser.conftest import NARROW, PASSWORD
 from tests.clock import advance_clock
 from tests.journeys.test_members import give_colleges_a_vote, go_to, write_workbook
 
-pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release, pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 MAX_CLICKS = 80
 BUSY_PANELS = ".htmx-request:not(#console-live)"

@@ -19,7 +19,7 @@ from tests.browser.conftest import NARROW
 from tests.journeys.test_members import go_to
 from training.registration.models import Registration
 
-pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release, pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 TITLE = "Congrès régional des soins de support"
 HOSPITAL = "Clinique du Parc"

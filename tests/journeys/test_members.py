@@ -17,7 +17,7 @@ from tests.association.finance.factories import IBAN
 from tests.browser.conftest import NARROW, PASSWORD, WIDE
 from tests.clock import advance_clock
 
-pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release, pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 HOSPITAL = "Centre Hospitalier des Essais"
 OTHER_HOSPITAL = "Hôpital Local du Val"

@@ -19,7 +19,12 @@ from tests.browser.conftest import NARROW, fill_page_title
 from tests.clock import advance_clock
 from tests.journeys.test_members import write_workbook
 
-pytestmark = [pytest.mark.browser, pytest.mark.search_index, pytest.mark.django_db(transaction=True)]
+pytestmark = [
+    pytest.mark.release,
+    pytest.mark.browser,
+    pytest.mark.search_index,
+    pytest.mark.django_db(transaction=True),
+]
 
 NEWS = "Une maison des patients ouvre à Revel"
 CALL_FOR_POSTERS = "Appel à posters"

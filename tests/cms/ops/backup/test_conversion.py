@@ -30,6 +30,7 @@ def read_people():
     return list(Person.objects.using(scratch.ALIAS).order_by("pk").values())
 
 
+@pytest.mark.release
 def test_trial_moves_to_postgresql(tmp_path):
     trial_folder = tmp_path / "trial"
     with scratch.new_sqlite(trial_folder) as url:

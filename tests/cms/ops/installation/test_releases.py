@@ -13,10 +13,19 @@ EDITED_MODELS = ("wagtailcore.", "charter.CharterText", "charter.Commitment", "b
 ARCHIVES = [f"{version}-{connection.vendor}" for version in sorted(VERSIONS | {"between"})]
 
 
+def mark_version(version):
+    """Leave one of the two engines to `make test-release`: an upgrade takes three or four minutes.
+
+    The first release takes SQLite through every migration. The others run on the engine of servers.
+    """
+    usual_vendor = "sqlite" if version == "1.0.0" else "postgresql"
+    return pytest.param(version, marks=[] if connection.vendor == usual_vendor else [pytest.mark.release])
+
+
 @pytest.mark.slow
 @pytest.mark.both_databases
 @pytest.mark.django_db
-@pytest.mark.parametrize("version", sorted(VERSIONS))
+@pytest.mark.parametrize("version", [mark_version(version) for version in sorted(VERSIONS)])
 def test_database_of_released_version_is_upgraded_and_equals_a_new_one(version, tmp_path):
     """Never regenerate the data: a migration that fails on it would also fail on the networks' databases."""
     labels = [label for label in contents.list_filled_models() if not label.startswith(EDITED_MODELS)]
