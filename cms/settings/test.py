@@ -8,6 +8,7 @@ os.environ.pop("TIME_ZONE", None)
 
 from cms.settings.base import *
 from cms.settings.base import DATA_DIR, DATABASES, LOGGING, MIDDLEWARE, STORAGES, TEMPLATES, env
+from tests import creation_counters  # noqa: F401 (it must come before the models)
 from tests.guards import UndefinedVariable
 
 SECRET_KEY = "only-for-the-tests-only-for-the-tests-only-for-the-tests"  # noqa: S105
