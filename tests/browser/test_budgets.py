@@ -143,6 +143,7 @@ def get_transferred_bytes(request):
     return size + sizes["responseHeadersSize"]
 
 
+@pytest.mark.release
 def test_page_types_meet_size_budget_are_accessible_and_fit_320px(open_page, site):
     page = open_page(DESKTOP)
     page.add_init_script(SHIFTS)

@@ -8,18 +8,20 @@ from django.db import connection
 from tests.cms.ops.installation import contents, releases
 
 VERSIONS = {"1.0.0"} | {path.name.partition("-")[0] for path in releases.RELEASED_DIR.glob("*.sql.xz")}
+LATEST_VERSION = max(VERSIONS, key=lambda version: [*map(int, version.split("."))])
 #: What the frozen sites changed by being used: their pages, collections, segments and charter.
 EDITED_MODELS = ("wagtailcore.", "charter.CharterText", "charter.Commitment", "backoffice.SavedList")
 ARCHIVES = [f"{version}-{connection.vendor}" for version in sorted(VERSIONS | {"between"})]
 
 
 def mark_version(version):
-    """Leave one of the two engines to `make test-release`: an upgrade takes three or four minutes.
+    """Leave most upgrades to `make test-release`, because each takes three or four minutes.
 
-    The first release takes SQLite through every migration. The others run on the engine of servers.
+    The first release takes SQLite through every migration. The latest has the most data, and is what the
+    PostgreSQL of a server holds.
     """
-    usual_vendor = "sqlite" if version == "1.0.0" else "postgresql"
-    return pytest.param(version, marks=[] if connection.vendor == usual_vendor else [pytest.mark.release])
+    usual_version = "1.0.0" if connection.vendor == "sqlite" else LATEST_VERSION
+    return pytest.param(version, marks=[] if version == usual_version else [pytest.mark.release])
 
 
 @pytest.mark.slow
