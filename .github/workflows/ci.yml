@@ -27,7 +27,7 @@ jobs:
       # The crash tests kill processes, whose children somebody must reap.
       # PostgreSQL and Chromium need more shared memory than Docker's 64 MB.
       options: --init --shm-size=1g
-    # On two cores the longest ordinary part takes 25 minutes, twice that on a slow machine, plus its installation.
+    # On two cores the longest ordinary part takes 33 minutes, half as long again on a slow machine, plus its installation.
     timeout-minutes: ${{ matrix.part == 'release' && 120 || 60 }}
     env:
       LANG: C.UTF-8
