@@ -10,6 +10,7 @@ urlpatterns = [
     path("admin/", include("cms.backoffice.urls")),
     path("boite-locale/", include("cms.mail.urls")),
     path("", include("cms.ops.urls")),
+    path("", include("cms.requests.urls")),
     path("", include("care.urls")),
     path("", include("knowledge.urls")),
     path("", include("newsletter.urls")),

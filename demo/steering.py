@@ -10,6 +10,7 @@ from association.groups.models import GroupRole, WorkingGroup
 from association.membership.models import FoundingText, Membership
 from association.organisations.models import Organisation
 from cms.core.dated import today
+from cms.requests.services import record_answer
 from cms.site.pages.models import HomePage, NewsIndexPage
 from demo.cms.site.pages.text import add_page, apply_typography
 from demo.knowledge.drugs import create_document, render_demo_pdf
@@ -234,4 +235,5 @@ def _create_acknowledgement_round(director):
     asked = acknowledgements.open_acknowledgement_round(
         text=rules, audience="equipe", group=None, due_on=days_from_today(14), user=director
     )
-    acknowledgements.acknowledge(round=asked, acknowledgements=list(asked.acknowledgements.all()[:5]))
+    for acknowledgement in asked.acknowledgements.all()[:5]:
+        record_answer(request=acknowledgement, values={})

@@ -71,7 +71,7 @@ declare_table(
     erasure=Erasure.DELETE,
     person=("person",),
     account=("account",),
-    export_columns={"Demandé le": "round__opened_on", "Lu le": "read_on"},
+    export_columns={"Demandé le": "asked_on", "Lu le": "answered_at"},
 )
 declare_no_personal_data(
     "steering",

@@ -2,7 +2,6 @@
 
 from association.people.services.follow_up_tasks import send_overdue_reminders
 from cms.ops.jobs.registry import periodic
-from steering.acknowledgements.services import send_acknowledgement_reminders
 from steering.agreements.services import send_agreement_renewal_reminders
 from steering.editorial_calendar.services import send_publication_reminders
 from steering.models import Step
@@ -18,9 +17,6 @@ def remind():
     send_overdue_reminders(Step.objects.prefetch_related("project__lead__emails"))
 
 
-periodic("steering.acknowledgements", label="Rappeler les textes à lire", cron="0 8,14 * * *")(
-    send_acknowledgement_reminders
-)
 periodic("steering.publications", label="Rappeler les publications prévues", cron="0 8,14 * * *")(
     send_publication_reminders
 )

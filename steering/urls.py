@@ -2,6 +2,13 @@
 
 from django.urls import path
 
-from steering.acknowledgements.views import AcknowledgementLinkView
+from cms.requests.views import AnswerView
+from steering.acknowledgements.request_kinds import AcknowledgementLink
 
-urlpatterns = [path("lecture/<str:token>/", AcknowledgementLinkView.as_view(), name="acknowledgement_link")]
+
+class AcknowledgementView(AnswerView):
+    model = AcknowledgementLink.model  # It ties the URL to the module.
+    link_class = AcknowledgementLink
+
+
+urlpatterns = [path("lecture/<str:token>/", AcknowledgementView.as_view(), name="acknowledgement_link")]

@@ -28,7 +28,12 @@ class OrganisationLink(PersonalLink[Organisation]):
 
     purpose = "membership.organisation"
     url_name = "organisation_page"
-    own_mail_kinds = ("membership.page_link", "membership.confirmation", "membership.year_statement")
+    own_mail_kinds = (
+        "membership.page_link",
+        "membership.confirmation",
+        "membership.year_statement",
+        "requests.reminder",
+    )
     request_url_name = "organisation_page_request"
     #: It outlasts the year between two confirmations, each of which brings a new one.
     max_age = timedelta(days=400)

@@ -46,6 +46,7 @@ DISCOVERED_MODULES = {
     "permissions": "what each role may do (cms.backoffice.roles)",
     "personal_data": "what each table holds of people, how long, and what erasure does (cms.privacy)",
     "profile_lines": "lines of the public page of a person (association.people.public_profile)",
+    "request_kinds": "what is asked of people through a personal link (cms.requests)",
     "resending": "the e-mails that a person can be sent again (association.involvements.resending)",
     "site_section": "a page every site has once, such as the agenda (cms.site.pages.sections.site_sections)",
     "search": "what the search of the site finds (cms.site.search)",

@@ -24,6 +24,7 @@ TOKEN_PATH_PREFIXES = (
     "compte/premier",
     "confirmation",
     "declaration",
+    "demande",
     "donnees-a-rendre",
     "espace/profil/adresses/confirmer",
     "financement-a-signer",

@@ -52,6 +52,7 @@ INSTALLED_APPS = [
     "cms.ops.monitoring",
     "cms.mail.apps.OutboxConfig",
     "cms.links",
+    "cms.requests.apps.RequestsConfig",
     "cms.site.pages.apps.PagesConfig",
     "cms.site.search.apps.SearchConfig",
     "cms.site.traffic.apps.TrafficConfig",

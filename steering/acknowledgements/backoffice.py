@@ -8,13 +8,15 @@ from wagtail.admin.ui.tables import Column
 
 from association.groups.models import WorkingGroup
 from association.membership.models import FoundingText
-from cms.backoffice.display import AbsoluteDateColumn, Tone, status_tag
+from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import Notice, RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
-from cms.core.french import format_count, french_date
+from cms.requests.backoffice.section import RequestsSection
+from cms.requests.kinds import get_kind
+from cms.requests.services import is_open
 from cms.site.pages.restrictions.public_documents import get_unrestricted_documents
 from knowledge.models import GuidelinePage, GuidelineVersion
 from steering.acknowledgements import services
@@ -85,104 +87,44 @@ class RequestReadingView(ActionView):
         return services.open_acknowledgement_round(user=self.request.user, **data)
 
 
-class OpenRoundTransitionView(TransitionView):
-    """The base view of the actions that are only available while a round is open."""
-
-    service_argument = "round"
-    guard = staticmethod(services.check_round_is_open)
-
-
-class AskNewcomersView(OpenRoundTransitionView):
-    slug = "nouveaux"
-    label = "Envoyer aux nouveaux arrivants"
-    icon = "mail"
-    service = staticmethod(services.ask_newcomers)
-
-    def get_consequences(self):
-        return [
-            "La demande est envoyée à "
-            f"{format_count(len(services.build_missing_acknowledgements(self.object)), 'personne')} de "
-            "plus."
-        ]
-
-
-class RecordAcknowledgementsView(OpenRoundTransitionView):
+class RecordAcknowledgementsView(TransitionView):
     slug = "noter"
-    label = "Enregistrer des lectures"
+    label = "Enregistrer plusieurs lectures"
     icon = "edit"
     consequences = [
         "Pour les lectures confirmées en réunion ou sur papier. Votre nom sera indiqué sur la fiche."
     ]
 
     @classmethod
-    def is_next_step(cls, round):
-        return round.read < round.asked
+    def is_possible(cls, round):
+        return round.awaited_count > 0
 
     def get_form(self):
         form = super().get_form()
         form.fields["acknowledgements"] = forms.ModelMultipleChoiceField(
-            services.get_pending_acknowledgements(self.object),
+            get_kind(Acknowledgement).get_awaited(self.object),
             label="Personnes",
             widget=forms.CheckboxSelectMultiple,
         )
         form.fields["on"] = DatePickerField("Date")
         return form
 
-    def form_valid(self, form):
-        if form.cleaned_data["on"] > today():
-            form.add_error("on", "La date ne peut pas être dans le futur.")
-            return self.form_invalid(form)
-        return super().form_valid(form)
-
     def perform(self, data):
-        services.acknowledge(round=self.object, noted_by=self.request.user, **data)
+        services.note_readings(user=self.request.user, **data)
         return self.object
-
-
-class CloseReadingRoundView(OpenRoundTransitionView):
-    slug = "clore"
-    label = "Clore"
-    icon = "lock"
-    service = staticmethod(services.close_reading_round)
-    consequences = ["Les confirmations et les relances sont arrêtées. La liste est conservée."]
-
-    @classmethod
-    def is_next_step(cls, round):
-        return round.read == round.asked
-
-
-def describe_acknowledgement_status(acknowledgement: Acknowledgement) -> str:
-    if not acknowledgement.read_on:
-        label = "En attente" if acknowledgement.address else "En attente, sans adresse e-mail"
-        return status_tag(label, Tone.WARNING)
-    byline = f", enregistré par {acknowledgement.noted_by}" if acknowledgement.noted_by else ""
-    return status_tag(f"Lu le {french_date(acknowledgement.read_on)}{byline}", Tone.SUCCESS)
 
 
 class AcknowledgementRoundDetailView(RecordInspectView):
     def get_summary(self):
-        return f"{self.object.readers} · lu par {self.object.read} sur {self.object.asked}"
+        return self.object.readers
 
     def get_notices(self):
-        if self.object.is_open or self.object.closed_on:
+        if self.object.closed_on or is_open(get_kind(Acknowledgement), self.object):
             return []
         return [Notice("Cette version est remplacée ou retirée : plus personne n’est relancé.")]
 
-    def get_action_buttons(self):
-        newcomers = services.build_missing_acknowledgements(self.object) if self.object.is_open else []
-        return [
-            action
-            for action in super().get_action_buttons()
-            if newcomers or action["label"] != AskNewcomersView.label
-        ]
-
     def get_sections(self):
-        acknowledgements = self.object.acknowledgements.select_related("person", "account", "noted_by")
-        rows = [
-            [str(acknowledgement), describe_acknowledgement_status(acknowledgement)]
-            for acknowledgement in acknowledgements.prefetch_related("person__emails")
-        ]
-        return [*super().get_sections(), TableSection("Suivi des lectures", ["Personne", "Statut"], rows)]
+        return [RequestsSection(get_kind(Acknowledgement), self.object, self.request.user)]
 
 
 class RoundViewSet(RecordViewSet):
@@ -194,24 +136,25 @@ class RoundViewSet(RecordViewSet):
     edit_enabled = False
     search_fields = ("version__page__title", "founding_text__version", "group__name")
     ordering = ("-pk",)
-    transitions = (AskNewcomersView, RecordAcknowledgementsView, CloseReadingRoundView)
+    transitions = (RecordAcknowledgementsView,)
     list_display = [
         "__str__",
         Column("readers", label="Destinataires"),
         AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),
-        Column("progress", label="Lu", accessor=lambda round: f"{round.read} / {round.asked}"),
+        Column(
+            "progress", label="Lu", accessor=lambda round: f"{round.answered_count} / {round.asked_count}"
+        ),
     ]
     export = [
         ("Texte", str),
         ("Destinataires", "readers"),
         ("Échéance", "due_on"),
-        ("Demandé à", "asked"),
-        ("Lu", "read"),
+        ("Demandé à", "asked_count"),
+        ("Lu", "answered_count"),
     ]
-    sections = [("Demande", ["opened_on", "due_on", "closed_on"])]
 
     def get_queryset(self, request):
-        return AcknowledgementRound.objects.with_texts()
+        return get_kind(Acknowledgement).add_counts(AcknowledgementRound.objects.with_texts())
 
 
 acknowledgement_round_viewset = RoundViewSet()

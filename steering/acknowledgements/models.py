@@ -4,28 +4,25 @@ from typing import Self
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Count, F, Q
+from django.db.models import Q
 
 from association.groups.models import WorkingGroup
 from association.membership.models import FoundingText
 from association.people.models import Person, User
-from cms.core.account_field import account_field
 from cms.core.dated import today
 from cms.core.detail_pages import DetailPageMixin
+from cms.requests.models import Campaign, Request
 from knowledge.models import GuidelineVersion
 from steering.fields import optional_foreign_key
 
 
 class RoundQuerySet(models.QuerySet):
     def with_texts(self) -> Self:
-        """Load the related texts, and annotate how many people were `asked` and how many have `read`."""
         texts = self.select_related("version__page__lifecycle", "founding_text__document", "group")
-        return texts.defer("version__content").annotate(
-            asked=Count("acknowledgements"), read=Count("acknowledgements__read_on")
-        )
+        return texts.defer("version__content")
 
 
-class AcknowledgementRound(DetailPageMixin, models.Model):
+class AcknowledgementRound(DetailPageMixin, Campaign):
     """A request that an audience (`audience`) read one version of a text by a due date."""
 
     class Audience(models.TextChoices):
@@ -38,8 +35,6 @@ class AcknowledgementRound(DetailPageMixin, models.Model):
     audience = models.CharField("destinataires", max_length=14, choices=Audience)
     group = optional_foreign_key(WorkingGroup, "groupe")
     opened_on = models.DateField("demandée le", default=today, editable=False)
-    due_on = models.DateField("à lire avant le")
-    closed_on = models.DateField("close le", null=True, editable=False)
 
     objects = RoundQuerySet.as_manager()
 
@@ -79,18 +74,13 @@ class AcknowledgementRound(DetailPageMixin, models.Model):
         version = self._get_version()
         return f"{version.page.url or '/'}versions/{version.number}/"
 
-    @property
-    def is_open(self) -> bool:
-        """Whether it accepts acknowledgements: it is not closed, nor its procedure replaced or withdrawn."""
-        if self.closed_on:
-            return False
-        if self.version is None:
-            return True
-        lifecycle = self.version.page.lifecycle
-        return lifecycle.current_version_id == self.version_id and not lifecycle.withdrawn_on
+    def has_open_twin(self) -> bool:
+        """Return whether another open round asks the same audience to read the same text."""
+        same = {name: getattr(self, name) for name in ("version", "founding_text", "audience", "group")}
+        return AcknowledgementRound.objects.filter(closed_on=None, **same).exclude(pk=self.pk).exists()
 
 
-class Acknowledgement(models.Model):
+class Acknowledgement(Request):
     """The acknowledgement requested from one person or one staff account."""
 
     round = models.ForeignKey(
@@ -100,36 +90,11 @@ class Acknowledgement(models.Model):
     account: models.ForeignKey[User | None, User | None] = optional_foreign_key(
         settings.AUTH_USER_MODEL, "compte", models.CASCADE
     )
-    read_on = models.DateField("lu le", null=True)
-    noted_by = account_field("enregistré par")
 
     class Meta:
         verbose_name = "lecture"
-        ordering = [F("read_on").asc(nulls_first=True), "pk"]
+        ordering = ["pk"]
         default_permissions = ()
 
     def __str__(self) -> str:
-        if self.person:
-            return str(self.person)
-        account = self._get_account()
-        return account.get_full_name() or account.email
-
-    def _get_account(self) -> User:
-        if self.account is None:
-            raise ValueError("An acknowledgement without a person must have an account.")
-        return self.account
-
-    @property
-    def address(self) -> str:
-        """The reader's e-mail address, or "" if they have none or have left."""
-        if self.has_left:
-            return ""
-        if self.person:
-            return self.person.preferred_email or ""
-        return self._get_account().email
-
-    @property
-    def has_left(self) -> bool:
-        if self.person:
-            return bool(self.person.departed_on)
-        return not self._get_account().works_in_back_office
+        return str(self.person or self.account)

@@ -118,6 +118,10 @@ def get_sent_links():
         "personal_calendar_feed": (CalendarFeedLink.get_current(invitee.person).token, invitee.person),
         "followed_boards": (CalendarPageLink(invitee.person).token, invitee.person),
         "sentinel_answer": (observatory_data.get_sentinel_token(), observatory_data.get_sentinel().person),
+        "request_answer": (
+            f"lecture.{steering_data.get_acknowledgement_token()}",
+            get_first_row("steering.Acknowledgement").person,
+        ),
         "acknowledgement_link": (
             steering_data.get_acknowledgement_token(),
             get_first_row("steering.Acknowledgement").person,
@@ -302,7 +306,12 @@ class LinksSurvive(TestCase):
         assert self.closed(unverified_links) == {"guideline_review"}  # It needs a trusted e-mail address.
         for person in people:
             PersonEmail.objects.create(person=person, address=f"sure.{person.pk}@exemple.invalid")
-        still_open = {"training_opinion", "training_partner_opinion", "acknowledgement_link"}
+        still_open = {
+            "training_opinion",
+            "training_partner_opinion",
+            "acknowledgement_link",
+            "request_answer",
+        }
         still_open |= {"newsletter_unsubscribe"}
         assert unverified_links.keys() - self.closed(unverified_links) == still_open
         PersonEmail.objects.filter(address__startswith="dite.").delete()

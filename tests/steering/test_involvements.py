@@ -5,11 +5,9 @@ from django.utils.html import strip_tags
 
 from association.involvements.registry import Line
 from cms.backoffice.roles import Role
-from steering.models import AcknowledgementRound
 from tests import factories
 from tests.association.governance.test_involvements import get_line, read
 from tests.association.people.test_involvements import get_held, get_told
-from tests.knowledge.factories import create_published_guideline
 from tests.steering.factories import create_agreement, create_project, days_from_today
 
 
@@ -59,25 +57,3 @@ def test_parts_in_a_project_last_as_long_as_it_does(secretary):
     abandoned, done = get_told(person, secretary, "project_step")
     assert strip_tags(abandoned.status) == "Sans suite"
     assert strip_tags(done.status).startswith("Fait le")
-
-
-def test_text_is_to_read_while_its_request_is_open(site, secretary):
-    guideline = create_published_guideline(site, title="Côlon")
-    person = factories.create_person(user=factories.UserFactory())
-    rounds = AcknowledgementRound.objects
-    fields = {"audience": "equipe", "due_on": days_from_today(9)}
-    rounds.create(version=guideline.current_version, **fields).acknowledgements.create(account=person.user)
-    text = factories.FoundingTextFactory()
-    rounds.create(founding_text=text, **fields).acknowledgements.create(person=person)
-    rounds.create(founding_text=text, **fields).acknowledgements.create(
-        person=person, read_on=days_from_today(0)
-    )
-    rounds.create(founding_text=text, closed_on=days_from_today(0), **fields).acknowledgements.create(
-        person=person
-    )
-
-    assert get_line(person, secretary, Line.OPEN) == ["À lire : Côlon, version 1", f"À lire : {text}"]
-    guideline.withdrawn_on = days_from_today(0)
-    guideline.save()
-    assert get_line(person, secretary, Line.OPEN) == [f"À lire : {text}"]
-    assert len(get_told(person, secretary, "acknowledgement")) == 4

@@ -7,6 +7,8 @@ from association.life_events.services import Choice, decide
 from association.life_events.undoing import cancel_event
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
+from cms.requests.kinds import get_kind
+from steering.acknowledgements.models import Acknowledgement
 from steering.acknowledgements.services import open_acknowledgement_round
 from steering.models import Agreement, Project, Step
 from tests import factories
@@ -51,10 +53,10 @@ def test_death_ends_an_appointment_a_contact_and_a_request_to_read(db):
     event = enter_event(EventKind.DEATH, person)
 
     assert list(agreements.all()) == [(None, None), (person.pk, days_from_today(-1))]
-    assert not reading.acknowledgements.exists()
+    assert not get_kind(Acknowledgement).get_awaited(reading)
     assert cancel_event(event=event, user=None) == []
     assert list(agreements.all()) == [(person.pk, None), (person.pk, None)]
-    assert reading.acknowledgements.get().person == person
+    assert get_kind(Acknowledgement).get_awaited(reading).get().person == person
 
 
 def test_successor_becomes_the_contact_only_for_the_employer_that_is_left(user):

@@ -5,7 +5,7 @@ from django.core.files.base import ContentFile
 from association.membership.models import FoundingText, Representative
 from care.models import RegionalNeed
 from cms.site.pages.models import HomePage
-from steering.acknowledgements.services import AcknowledgementLink
+from steering.acknowledgements.request_kinds import AcknowledgementLink
 from steering.models import (
     Acknowledgement,
     AcknowledgementRound,
@@ -64,6 +64,10 @@ def fill_subpath(path):
 
 URL_PARAMETERS = {
     ("/lecture/", "token"): get_acknowledgement_token,
+    ("/demande/", "token"): lambda: f"lecture.{get_acknowledgement_token()}",
+    ("/admin/demandes/", "kind"): lambda: "lecture",
+    ("/admin/demandes/", "pk"): lambda: Acknowledgement.objects.get().round_id,
+    ("/admin/demandes/<slug:kind>/destinataire/", "pk"): lambda: Acknowledgement.objects.get().pk,
     ("/admin/regionalneed/transmettre/", "pk"): lambda: RegionalNeed.objects.get(topic="national").pk,
     **{(f"/admin/{name}/", "what"): lambda: "attachments" for name in ("agreement", "project", "call")},
     **{

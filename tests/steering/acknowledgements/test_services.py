@@ -1,20 +1,22 @@
 """Tests of the services that ask people to read a text."""
 
-from datetime import timedelta
-
 import pytest
 
 from association.people.models import Person, User
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
+from cms.requests.kinds import get_kind
+from cms.requests.services import close, reopen
 from steering.acknowledgements import services
-from steering.acknowledgements.services import AcknowledgementLink
-from steering.models import AcknowledgementRound
+from steering.acknowledgements.request_kinds import AcknowledgementLink
+from steering.models import Acknowledgement
 from tests import factories
-from tests.clock import advance_clock
 from tests.effects import record_effects
+from tests.knowledge.factories import create_published_guideline, publish_next_version
 from tests.shared_fixtures import shared_fixture
-from tests.steering.factories import days_from_today, find_in_reminders, get_reminders
+from tests.steering.factories import days_from_today
+
+KIND = get_kind(Acknowledgement)
 
 
 def add_reader(group, name, role="member"):
@@ -48,9 +50,8 @@ def test_round_asks_the_members_of_its_group_who_are_still_there(group):
     with record_effects() as effects:
         reading = open_round(group, due_on=factories.today())
     assert (reading.group, reading.acknowledgements.count()) == (group, 3)
-    assert effects.actions == ["steering.ask"]
+    assert effects.actions == ["requests.ask"]
     assert [address for _, address in effects.emails] == ["anne@chu.invalid", "luc@chu.invalid"]
-    assert find_in_reminders("avant le") == [True, True]
 
 
 def test_staff_audience_is_the_active_accounts_that_have_a_role(create_staff_user):
@@ -64,72 +65,33 @@ def test_staff_audience_is_the_active_accounts_that_have_a_role(create_staff_use
 def test_text_is_asked_again_of_the_same_readers_only_once_the_round_is_closed(reading):
     with pytest.raises(BusinessRuleError, match="déjà été demandée"):
         open_round(reading.group)
-    other = open_round(reading.group, text=factories.FoundingTextFactory(version="2"))
-    with record_effects() as effects:
-        services.close_reading_round(round=reading)
-    assert (effects.actions, effects.emails) == (["steering.close"], [])
-    assert AcknowledgementRound.objects.get(closed_on=None) == other
-    reading.refresh_from_db()
-    with pytest.raises(BusinessRuleError, match="est close"):
-        services.acknowledge(round=reading, acknowledgements=reading.acknowledgements.all())
+    close(kind=KIND, campaign=reading)
     assert open_round(reading.group) != reading
+    with pytest.raises(BusinessRuleError, match="autre demande est ouverte"):
+        reopen(kind=KIND, campaign=reading)
 
 
-def test_only_a_newcomer_is_asked_later(reading):
-    with pytest.raises(BusinessRuleError, match="aucun destinataire"):
-        services.ask_newcomers(round=reading)
-    add_reader(reading.group, "zoe")
+def test_staff_note_several_readings_with_their_day(reading):
+    user = factories.UserFactory()
     with record_effects() as effects:
-        services.ask_newcomers(round=reading)
-    assert effects.actions == ["steering.ask"]
-    assert effects.emails == [("steering.reminder", "zoe@chu.invalid")]
+        services.note_readings(
+            acknowledgements=reading.acknowledgements.all(), on=days_from_today(-1), user=user
+        )
+    noted = [(row.answered_on, row.noted_by) for row in reading.acknowledgements.all()]
+    assert noted == [(days_from_today(-1), user)] * 2
+    assert (effects.actions, effects.emails) == (["requests.answer"] * 2, [])
 
 
-def test_first_date_of_reading_is_kept_and_logged_once(reading):
-    anne = reading.acknowledgements.first()
-    with record_effects() as effects:
-        services.acknowledge(round=reading, acknowledgements=[anne], on=days_from_today(-1))
-        services.acknowledge(round=reading, acknowledgements=[anne])
-    assert [row.read_on for row in reading.acknowledgements.all()] == [None, days_from_today(-1)]
-    assert (effects.actions, effects.emails) == (["steering.read"], [])
-
-
-def test_those_who_have_not_read_are_reminded_on_the_due_date_and_a_week_later(reading):
-    services.acknowledge(round=reading, acknowledgements=[reading.acknowledgements.first()])
-    assert reading.acknowledgements.exclude(read_on=None).get().read_on == factories.today()
-    counts = []
-    for days in (4, 1, 1, 6, 7):
-        advance_clock(timedelta(days=days))
-        services.send_acknowledgement_reminders()
-        counts.append(len(get_reminders()))
-    assert counts == [2, 3, 3, 4, 4]
-    assert [(address, subject.split(" :")[0]) for address, subject in get_reminders()[2:]] == [
-        ("luc@chu.invalid", "Rappel"),
-        ("luc@chu.invalid", "Dernier rappel"),
-    ]
-
-
-def test_reader_who_left_the_group_loses_the_link_and_is_not_reminded(reading):
+def test_reader_who_left_the_group_loses_the_link_and_is_not_awaited(reading):
+    tokens = [AcknowledgementLink(row).token for row in reading.acknowledgements.all()]
     reading.group.roles.filter(role="member").update(end_on=factories.today())
-    assert [AcknowledgementLink(row).is_valid() for row in reading.acknowledgements.all()] == [True, False]
-    advance_clock(timedelta(days=5))
-    with record_effects() as effects:
-        services.send_acknowledgement_reminders()
-    assert effects.emails == [("steering.reminder", "anne@chu.invalid")]
+    assert [bool(AcknowledgementLink.load(token)) for token in tokens] == [True, False]
+    assert KIND.get_awaited(reading).count() == 1
 
 
-def test_nobody_is_reminded_long_after_the_due_date(reading):
-    advance_clock(timedelta(days=30))
-    with record_effects() as effects:
-        services.send_acknowledgement_reminders()
-    assert effects.emails == []
-
-
-def test_request_is_withdrawn_unless_the_text_was_read(reading):
-    read, unread = reading.acknowledgements.all()
-    services.acknowledge(round=reading, acknowledgements=[read])
-    with record_effects() as effects:
-        for acknowledgement in (read, unread):
-            services.withdraw_request(acknowledgement=acknowledgement)
-    assert reading.acknowledgements.get() == read
-    assert (effects.actions, effects.emails) == (["steering.remove_line"], [])
+def test_replaced_version_is_no_longer_to_read(site, group):
+    procedure = create_published_guideline(site, family="procedure", localisation=None, sources=[])
+    reading = open_round(group, text=procedure.current_version)
+    assert KIND.get_awaited(reading).count() == 2
+    publish_next_version(procedure)
+    assert not KIND.get_awaited(reading)

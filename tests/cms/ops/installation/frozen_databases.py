@@ -19,8 +19,10 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.modules import Module
 from cms.documents.kinds import issued_kinds
 from cms.documents.models import IssuedDocument
+from cms.mail.models import Message
 from cms.ops.backup import safety_copy
 from cms.ops.backup.services import check_archive, list_archives
+from cms.requests.sending import send_due_emails
 from tests.cms.ops.installation import contents, frozen_segments, sql_dumps
 from tests.cms.ops.installation.releases import RELEASED_DIR
 
@@ -58,6 +60,7 @@ def check_upgrade(version: str, report_path: str, *labels: str) -> None:
     former_files = list_issued_files()
     call_command("prepare")
     check_issued_documents(former_files)
+    check_requests_send_nothing()
     (copy,) = list_archives(safety_copy.get_folder())
     check_archive(archive=copy)
     for model in apps.get_models():
@@ -93,6 +96,12 @@ def check_issued_documents(former_files: set[str]) -> None:
     for kind in issued_kinds.values():
         if kind.find_records:
             assert not kind.find_records().exclude(issued_documents__kind=kind.code), kind.code
+
+
+def check_requests_send_nothing() -> None:
+    count = Message.objects.count()
+    send_due_emails()
+    assert Message.objects.count() == count
 
 
 def check_pages() -> None:

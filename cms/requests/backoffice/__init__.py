@@ -1,0 +1,1 @@
+"""The screen that shows who has answered a campaign, and its actions."""

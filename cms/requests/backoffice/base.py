@@ -1,0 +1,34 @@
+"""What the views of requests have in common: the kind in their URL decides who may open them."""
+
+from functools import cached_property
+from typing import Any
+
+from django.core.exceptions import PermissionDenied
+from django.http import Http404
+from django.shortcuts import get_object_or_404
+
+from cms.backoffice.views.base import AuthenticatedRequest
+from cms.requests.kinds import RequestKind, find_kind
+
+
+class CampaignMixin:
+    request: AuthenticatedRequest
+    kwargs: dict[str, Any]
+    changes_requests = False
+
+    @cached_property
+    def kind(self) -> RequestKind:
+        kind = find_kind(self.kwargs["kind"])
+        if kind is None:
+            raise Http404
+        permission = kind.change_permission if self.changes_requests else kind.view_permission
+        if not self.request.user.has_perm(permission):
+            raise PermissionDenied
+        return kind
+
+    @cached_property
+    def campaign(self) -> Any:
+        return get_object_or_404(self.kind.get_campaigns(self.request.user), pk=self.get_campaign_key())
+
+    def get_campaign_key(self) -> int:
+        return self.kwargs["pk"]

@@ -1,0 +1,7 @@
+"""The page where a request is answered, unless its kind has a URL of its own."""
+
+from django.urls import path
+
+from cms.requests.views import AnswerView
+
+urlpatterns = [path("demande/<str:token>/", AnswerView.as_view(), name="request_answer")]
