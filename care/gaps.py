@@ -16,7 +16,7 @@ from care.boards.rules.sites import NOT_ORGANS
 from care.entries import rules
 from care.models import CareService, Change, TumorBoard
 from cms.core.dated import today
-from cms.core.french import french_date
+from cms.core.french import format_percent, french_date
 
 
 @dataclass(frozen=True)
@@ -180,7 +180,7 @@ class DirectoryGaps:
         return rows
 
     def figures(self) -> list[tuple[str, str]]:
-        """Return indicators on the public boards as (label, text such as « 184 sur 230 (80,0 %) »)."""
+        """Return indicators on the public boards as (label, text such as « 184 sur 230 (80 %) »)."""
         fresh = sum(bool(board.confirmed_on) and not board.is_doubtful for board in self.public)
         counts = {
             "Confirmées depuis moins d’un an": fresh,
@@ -191,7 +191,7 @@ class DirectoryGaps:
         }
         total = len(self.public)
         return [
-            (label, f"{count} sur {total} ({rules.format_percentage(count, total)})")
+            (label, f"{count} sur {total} ({format_percent(count, total)})")
             for label, count in counts.items()
         ]
 

@@ -5,7 +5,7 @@ from statistics import fmean
 
 from association.membership.directory.maps import MAP_MARGIN, WIDTH, get_department_rings
 from care.coverage.measures import FAR_KM, NEAR_KM, CoverageMeasure, RegionalCoverage
-from care.entries.rules import format_percentage
+from cms.core.french import format_percent
 from cms.site.pages.rules import make_projection, to_svg_path
 
 
@@ -42,7 +42,7 @@ def build_coverage_map(coverage: RegionalCoverage, measure: CoverageMeasure) -> 
         if not town_dots:
             continue
         far = measure.population_beyond[FAR_KM][department.code]
-        share = format_percentage(far, coverage.population[department.code]) if far else 0
+        share = format_percent(far, coverage.population[department.code]) if far else 0
         centre_x = round(fmean(x for x, _ in town_dots))
         centre_y = round(fmean(y for _, y in town_dots))
         departments.append({"name": department.name, "share": share, "x": centre_x, "y": centre_y})

@@ -16,11 +16,10 @@ from care.care_services.kinds import SERVICE_KINDS_BY_CODE
 from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE
 from care.care_services.search import get_public_services
 from care.coverage.rules import count_unreached, find_towns_within
-from care.entries.rules import format_percentage
 from care.trials.models import Trial, TrialSite
 from cms.core import shared_cache
 from cms.core.dated import today
-from cms.core.french import format_list
+from cms.core.french import format_list, format_percent
 
 if TYPE_CHECKING:
     from care.models import CareService
@@ -120,9 +119,7 @@ class RegionalCoverage:
 
     def format_share_beyond(self, measure: CoverageMeasure, limit: int) -> str:
         """Format the share of the region's population more than `limit` km away, such as « 12,5 % »."""
-        return format_percentage(
-            sum(measure.population_beyond[limit].values()), sum(self.population.values())
-        )
+        return format_percent(sum(measure.population_beyond[limit].values()), sum(self.population.values()))
 
     def finding(self, measure: CoverageMeasure) -> str:
         """Name in a French sentence the departments where most people are out of reach; empty if none."""
@@ -131,7 +128,7 @@ class RegionalCoverage:
             out_of_reach = measure.population_beyond[FAR_KM][department.code]
             population = self.population[department.code]
             if 2 * out_of_reach > population:
-                far.append(f"{department.name} ({format_percentage(out_of_reach, population)})")
+                far.append(f"{department.name} ({format_percent(out_of_reach, population)})")
         predicate = (
             "ne sont pas desservis" if measure.at_home else f"n’ont aucune offre à moins de {FAR_KM} km"
         )

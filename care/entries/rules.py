@@ -17,8 +17,3 @@ def have_months_elapsed(known_on: date, months: int, on: date) -> bool:
     An entry confirmed on 20 November is 12 months old on the next 20 November.
     """
     return known_on + relativedelta(months=months) <= on
-
-
-def format_percentage(part: int, whole: int) -> str:
-    """Format a ratio as a French percentage (« 80,0 % »), or as a dash if `whole` is zero."""
-    return f"{100 * part / whole:.1f} %".replace(".", ",") if whole else "–"

@@ -1,4 +1,4 @@
-"""French formatting for screens, e-mails and PDF files: elision, plurals, lists, money, dates and times.
+"""French formatting for screens, e-mails and PDF files: elision, plurals, lists, numbers, dates and times.
 
 Only the first day of a month is an ordinal ("1er"), and the "h" of a time has a non-breaking space on each
 side (Lexique des règles typographiques en usage à l’Imprimerie nationale).
@@ -8,7 +8,7 @@ import csv
 import datetime
 import re
 from collections.abc import Iterable
-from decimal import Decimal
+from decimal import ROUND_HALF_UP, Decimal
 from functools import cache
 from pathlib import Path
 
@@ -164,6 +164,31 @@ def agree(number: float | Decimal, singular: str, plural: str) -> str:
 def format_thousands(number: int) -> str:
     """Format an integer with the French thousands separator, a narrow no-break space: 1 234."""
     return f"{number:,}".replace(",", "\u202f")
+
+
+def format_percent(
+    part: Decimal | float | str,
+    whole: Decimal | float = 100,
+    *,
+    decimals: int = 1,
+    rounding: str = ROUND_HALF_UP,
+    signed: bool = False,
+) -> str:
+    """Format `part` out of `whole` as « 12,5 % » or « 80 % », or as a dash if `whole` is zero.
+
+    Args:
+        rounding: A mode of `decimal`. Pass ROUND_DOWN where « 100 % » must mean everybody.
+        signed: Write it as a change, with its sign and all its decimals: « +10,0 % », « −4,0 % ».
+    """
+    if not whole:
+        return "–"
+    exact = 100 * Decimal(str(part)) / Decimal(str(whole))
+    percent = exact.quantize(Decimal(10) ** -decimals, rounding)
+    digits = f"{abs(percent if signed else percent.normalize()):,f}"
+    text = digits.replace(",", "\u202f").replace(".", ",") + " %"
+    if percent < 0:
+        return f"−{text}"
+    return f"+{text}" if signed and percent else text
 
 
 ONE_CENT = Decimal("0.01")

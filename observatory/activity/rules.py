@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
+from decimal import ROUND_DOWN
 from functools import cache
 from math import inf, log, sqrt
 from statistics import median, median_high
@@ -13,7 +14,7 @@ from typing import NamedTuple
 from django.db.models import TextChoices
 
 from association.records.working_days import is_working_day
-from cms.core.french import format_thousands, french_date
+from cms.core.french import format_percent, format_thousands, french_date
 
 # A fortnight is a block of 14 days, numbered from Monday 7 January 2019. The series of Grosclaude et al.
 # (Bull Cancer 2020, doi 10.1016/j.bulcan.2020.05.001) starts on that day, and the first lockdown starts a
@@ -360,18 +361,15 @@ class PercentChange(NamedTuple):
 
 def format_coverage(received: int, expected: int) -> str:
     """Format a share as « 28,6 % », rounded down so that only a complete one reads « 100 % »."""
-    if not expected:
-        return "–"
-    per_thousand = 1000 * received // expected
-    return f"{per_thousand / 10:g} %".replace(".", ",")
+    return format_percent(received, expected, rounding=ROUND_DOWN)
 
 
 def format_percent_change(now: float, before: float | None, digits: int = 1) -> str:
     """Format a change as « +15,3 % », « −21 % » or « stable ». Return "" if `before` is 0 or None."""
     if not before:
         return ""
-    text = f"{(now / before - 1) * 100:+.{digits}f}"
-    return "stable" if not float(text) else f"{text.replace('-', '−').replace('.', ',')} %"
+    text = format_percent(now - before, before, decimals=digits, signed=True)
+    return text if text.startswith(("+", "−")) else "stable"
 
 
 def describe_total(total: int, unit: str, counted: int, listed: int | None) -> str:

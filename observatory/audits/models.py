@@ -11,8 +11,8 @@ from wagtail.models import Orderable
 
 from cms.backoffice.fields import validate_plausible_date
 from cms.core.detail_pages import DetailPageMixin
+from cms.core.french import format_percent
 from knowledge.models import GuidelinePage
-from observatory.indicators.rules import Unit, format_indicator_value
 from observatory.indicators.small_counts import MIN_PUBLISHED_PATIENTS, is_too_small_to_publish
 from observatory.texts import validate_no_patient_data
 
@@ -79,8 +79,7 @@ class PracticeMeasure(Orderable):
     def result(self) -> str:
         if not self.sample or self.compliant_count is None:
             return ""
-        percent = 100 * Decimal(self.compliant_count) / self.sample
-        return f"{format_indicator_value(percent, Unit.PERCENT)} de {self.sample} dossiers"
+        return f"{format_percent(self.compliant_count, self.sample)} de {self.sample} dossiers"
 
     @property
     def public_result(self) -> str:
@@ -93,7 +92,9 @@ class PracticeMeasure(Orderable):
             is_too_small_to_publish(count)
             for count in (self.compliant_count, self.sample - self.compliant_count)
         )
-        return f"{round(100 * self.compliant_count / self.sample)} %" if is_identifying else self.result
+        if is_identifying:
+            return format_percent(self.compliant_count, self.sample, decimals=0)
+        return self.result
 
     @property
     def is_missed(self) -> bool:

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from django.db.models import TextChoices
 
-from cms.core.french import format_count
+from cms.core.french import agree, format_count, format_percent
 
 # Values and their formatting. A ratio keeps its numerator and denominator, so that ratios can be pooled.
 
@@ -32,7 +32,7 @@ class Unit(TextChoices):
 
 
 RATIO_UNITS = {Unit.PERCENT, Unit.MEAN, Unit.DAYS}
-UNIT_SUFFIXES: dict[str, str] = {Unit.PERCENT: " %", Unit.DAYS: " jours", Unit.EUROS: " €"}
+UNIT_SUFFIXES: dict[str, str] = {Unit.DAYS: " jours", Unit.EUROS: " €"}
 
 
 class Value(NamedTuple):
@@ -77,6 +77,8 @@ def format_indicator_value(number: Decimal | float | None, unit: str) -> str:
     """Format a number with its unit: « 49 120 », « 51,9 % », « 21 jours ». Return "" for None."""
     if number is None:
         return ""
+    if unit == Unit.PERCENT:
+        return format_percent(number)
     text = f"{round_value(number, unit):,f}".removesuffix(".0")
     return text.replace(",", "\u202f").replace(".", ",").replace("-", "−") + UNIT_SUFFIXES.get(unit, "")
 
@@ -138,11 +140,8 @@ def format_indicator_change(change: Decimal | None, unit: str) -> str:
     if not change:
         return "stable"
     if unit != Unit.PERCENT:
-        suffix = " %"
-    elif abs(change) >= 2:
-        suffix = " points"
-    else:
-        suffix = " point"
+        return format_percent(change, signed=True)
+    suffix = agree(abs(change), " point", " points")
     return f"{change:+f}".replace("-", "−").replace(".", ",") + suffix
 
 
@@ -251,15 +250,11 @@ def describe_response_rate(expected: Sequence[ExpectedResponse]) -> str:
     on_time = sum(1 for item in expected if item.on_time)
     if asked < MIN_PERCENT_BASE:
         return f"{text}, {on_time} à temps"
-    text += f" ({_format_percent(counted, asked)}), {_format_percent(on_time, asked)} à temps"
+    text += f" ({format_percent(counted, asked)}), {format_percent(on_time, asked)} à temps"
     known = [response.weight for response in expected if response.weight is not None]
     if not sum(known):
         return text
     mean_weight = sum(known) / len(known)
     weights = [mean_weight if response.weight is None else response.weight for response in expected]
     covered = sum(weight for weight, response in zip(weights, expected, strict=True) if response.counted)
-    return f"{text}, {_format_percent(covered, sum(weights))} de l’activité"
-
-
-def _format_percent(part: float, whole: float) -> str:
-    return format_indicator_value(100 * part / whole, Unit.PERCENT)
+    return f"{text}, {format_percent(covered, sum(weights))} de l’activité"

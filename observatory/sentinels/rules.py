@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from datetime import date, timedelta
+from decimal import ROUND_HALF_EVEN
 from typing import NamedTuple
 
 from dateutil.relativedelta import relativedelta
 
-from cms.core.french import format_count, format_list
+from cms.core.french import format_count, format_list, format_percent
 
 # The schedule of a cycle, counted from its opening: reminder, telephone calls and deadline.
 
@@ -51,10 +52,6 @@ class AnswerSummary(NamedTuple):
     territory: str
     open: dict
     solved: tuple = ()
-
-
-def format_percent(part: int, whole: int) -> str:
-    return f"{part / whole * 100:.1f}".replace(".", ",").removesuffix(",0") + " %"
 
 
 def aggregate_answers(asked: int, answers: Sequence[AnswerSummary]) -> dict:
@@ -122,12 +119,15 @@ def describe_participation(figures: dict) -> str:
     troubled = figures["troubled"]
     if not answers:
         return f"Aucune réponse, sur {format_count(asked, 'attendue')}."
-    prefix = f"{format_count(answers, 'réponse')} sur {asked} ({format_percent(answers, asked)}) : "
+    # A published synthesis is worded again at each reading: another rounding would change it.
+    rate = format_percent(answers, asked, rounding=ROUND_HALF_EVEN)
+    troubled_rate = format_percent(troubled, answers, rounding=ROUND_HALF_EVEN)
+    prefix = f"{format_count(answers, 'réponse')} sur {asked} ({rate}) : "
     if not troubled:
         return f"{prefix}aucune difficulté n’est signalée."
     return (
         f"{prefix}{answers - troubled} sans difficulté, {troubled} avec une difficulté au moins "
-        f"({format_percent(troubled, answers)} des réponses)."
+        f"({troubled_rate} des réponses)."
     )
 
 

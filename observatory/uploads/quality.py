@@ -10,6 +10,7 @@ from django.db.models import Count, Min, Model, QuerySet
 from django.utils.timezone import make_aware
 
 from care.models import BoardSession, TumorBoard
+from cms.core.french import format_percent
 from observatory.activity import rules
 from observatory.activity.history import load_histories
 from observatory.activity.series import RECENT_FORTNIGHT_COUNT
@@ -31,10 +32,7 @@ COLUMN_HEADINGS = [
 
 def format_share(part: int, whole: int) -> str:
     """Format a share as « 92,2 % (107/116) », or as a dash if `whole` is 0."""
-    if not whole:
-        return "–"
-    percent = f"{part / whole * 100:.1f}".replace(".", ",").removesuffix(",0")
-    return f"{percent} % ({part}/{whole})"
+    return f"{format_percent(part, whole)} ({part}/{whole})" if whole else "–"
 
 
 @dataclass

@@ -221,7 +221,7 @@ def test_board_gaps_are_reported_and_exported(board, staff_client):
     assert titles(find_gap("Localisations")) == ["Digestif"]
     assert len(find_gap("RCP sans charte").rows) == 2 and len(find_gap("Statuts de recours").rows) == 1
     staff = staff_client(Role.DIRECTORY_MANAGER)
-    assert "1 sur 2 (50,0 %)" in get_html(staff.get(reverse("care_gaps")))
+    assert "1 sur 2 (50 %)" in get_html(staff.get(reverse("care_gaps")))
     assert f"RCP sans quorum complet;{twin}" in get_html(staff.get(reverse("care_gaps"), {"export": "csv"}))
 
 

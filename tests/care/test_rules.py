@@ -7,7 +7,6 @@ import pytest
 from association.organisations.towns import parse_town_query
 from care.entries import rules
 from care.facilities.rules import distance_km
-from tests.care.helpers import normalise_spaces
 
 
 def test_confirmation_is_due_again_on_its_anniversary():
@@ -17,7 +16,6 @@ def test_confirmation_is_due_again_on_its_anniversary():
     assert not rules.have_months_elapsed(
         confirmed, rules.DOUBTFUL_AFTER_MONTHS, a_year_later - timedelta(days=1)
     )
-    assert normalise_spaces(rules.format_percentage(184, 230)) == "80,0 %"
 
 
 @pytest.mark.parametrize(

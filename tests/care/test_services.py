@@ -261,7 +261,7 @@ def test_need_is_unmet_when_most_of_department_lives_far_away():
     assert fertility.population_beyond[60]["48"] == 0 < fertility.population_beyond[30][
         "48"
     ] and fertility.counts == {"48": 1}
-    assert "Gers (100,0 %)" in coverage.finding(fertility) and "Lozère" not in coverage.finding(fertility)
+    assert "Gers (100 %)" in coverage.finding(fertility) and "Lozère" not in coverage.finding(fertility)
     assert (
         home.population_beyond[60]["48"] < 1000
         and home.population_beyond[60]["31"] == coverage.population["31"]

@@ -18,6 +18,7 @@ from cms.core.french import (
     format_count,
     format_hours,
     format_list,
+    format_percent,
     french_date,
     french_time,
 )
@@ -65,7 +66,8 @@ def _get_course_clauses(session: CourseSession) -> list[str]:
         size = f"Effectif : {format_count(session.taken, 'stagiaire')} à ce jour, sans limite de places."
     remote_slots = [slot for slot in session.slots.all() if slot.venue.modality == slot.Modality.REMOTE]
     if percent := round(100 * count_hours(remote_slots) / session.hours):
-        size += f" Les enseignements à distance, en visioconférence, représentent {percent} % de la durée."
+        share = format_percent(percent)
+        size += f" Les enseignements à distance, en visioconférence, représentent {share} de la durée."
     methods = session.course.teaching_methods.rstrip(".")
     return [size, f"Méthodes et moyens pédagogiques et techniques : {methods}."]
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 
-from cms.core.french import euros, french_date
+from cms.core.french import euros, format_percent, french_date
 from cms.documents import pdf
 
 
@@ -95,11 +95,6 @@ def format_interest(link: dict) -> str:
     else:
         years = f"{since}–{until}"
     return f"{link['company']}, {link['nature'][:1].lower()}{link['nature'][1:]} ({years})"
-
-
-def format_percent(value: Decimal | int | str) -> str:
-    """Format a percentage, as in « 12,5 % »."""
-    return f"{Decimal(value).normalize():f}".replace(".", ",") + " %"
 
 
 def format_amount(value: Decimal | int | str) -> str:

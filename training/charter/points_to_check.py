@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from association.records.names import normalize_for_search
 from cms.core.dated import today
-from cms.core.french import add_article, agree, elide, euros, format_count, format_list
+from cms.core.french import add_article, agree, elide, euros, format_count, format_list, format_percent
 from training.catalogue.models import Course
 from training.charter.companies import (
     get_named_companies,
@@ -98,9 +98,10 @@ def _get_budget_warnings(charter: FundingCharter, lines: Iterable[FundingLine]) 
     industry = sum(line.amount for line in lines if line.funder.kind == Funder.Kind.INDUSTRY)
     lowest = min((Decimal(old_budget) for old_budget, *_ in charter.budget_changes), default=None)
     if industry and lowest and lowest < charter.budget:
+        share = format_percent(industry, lowest, decimals=0)
         yield (
             f"Le budget est passé de {euros(lowest)} à {euros(charter.budget)}. Sans cette hausse, les "
-            f"entreprises en financeraient {100 * industry / lowest:.0f} % : demandez-en le détail."
+            f"entreprises en financeraient {share} : demandez-en le détail."
         )
     sessions = charter.course.sessions.not_cancelled().filter(starts_at__year=charter.year)
     sizes = [(session.hours, session.capacity) for session in sessions.prefetch_related("slots")]

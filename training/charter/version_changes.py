@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator
 
-from training.charter.documents import format_amount, format_interest, format_percent
+from cms.core.french import format_percent
+from training.charter.documents import format_amount, format_interest
 
 #: The compared fields of a funding line, as (key, French label, formatter).
 COMPARED_LINE_FIELDS = (

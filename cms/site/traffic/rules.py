@@ -118,19 +118,6 @@ def get_percent_change(first: int | None, last: int | None) -> Decimal | None:
     return change.quantize(Decimal("0.1"), rounding=ROUND_HALF_UP)
 
 
-def format_percent_change(percent: Decimal | None) -> str:
-    """Format a change as « +389,1 % » or « −3,0 % ». None gives an empty string."""
-    if percent is None:
-        return ""
-    if percent > 0:
-        sign = "+"
-    elif percent < 0:
-        sign = "\u2212"
-    else:
-        sign = ""
-    return f"{sign}{abs(percent)}".replace(".", ",") + " %"
-
-
 # Unique visitors are estimated without being stored, with HyperLogLog (Flajolet, Fusy, Gandouet and Meunier,
 # 2007). A sketch has one byte per register. Part of a visitor's hash selects a register, which stores the
 # longest run of leading zeros seen in the rest of the hash: a number below 55. Thousands of visitors share

@@ -6,9 +6,10 @@ from collections import defaultdict
 from dataclasses import dataclass
 from decimal import Decimal
 
+from cms.core.french import format_percent
 from cms.site.traffic.figures import get_measured_years
 from cms.site.traffic.models import HistoricalFigure
-from cms.site.traffic.rules import format_percent_change, get_percent_change
+from cms.site.traffic.rules import get_percent_change
 
 Measure = HistoricalFigure.Measure
 COUNTED_HERE = "Compté par ce site"
@@ -38,11 +39,11 @@ class YearFigure:
 
     @property
     def since_previous_display(self) -> str:
-        return format_percent_change(self.since_previous)
+        return "" if self.since_previous is None else format_percent(self.since_previous, signed=True)
 
     @property
     def since_first_display(self) -> str:
-        return format_percent_change(self.since_first)
+        return "" if self.since_first is None else format_percent(self.since_first, signed=True)
 
 
 @dataclass(frozen=True)

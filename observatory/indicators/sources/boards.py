@@ -12,7 +12,7 @@ from django.utils.text import capfirst
 from association.organisations.models import Organisation
 from care.models import TumorBoard
 from cms.core.dated import today
-from cms.core.french import format_thousands
+from cms.core.french import format_percent, format_thousands
 from observatory.activity import rules
 from observatory.activity.history import BoardHistory, BoardState, load_monitored_histories
 from observatory.activity.meetings import list_meetings, sum_column
@@ -114,9 +114,10 @@ def explain_missing_total(name: str, year: ReportingYear) -> str:
     if len(lacking) > MAX_NAMED_BOARDS:
         names.append("…")
     listed = " ; ".join(names)
+    required = format_percent(MIN_COVERAGE, 1)
     return (
         f"Cette colonne manque pour {len(lacking)} RCP ({listed}), alors qu’il la faut pour "
-        f"{MIN_COVERAGE * 100:.0f} % des séances : transmettez de nouveau cette activité, avec la colonne."
+        f"{required} des séances : transmettez de nouveau cette activité, avec la colonne."
     )
 
 

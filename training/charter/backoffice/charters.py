@@ -21,7 +21,7 @@ from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today as this_day
-from cms.core.french import euros
+from cms.core.french import euros, format_percent
 from training.catalogue.models import Course, CourseSession
 from training.charter.backoffice import invoicing, payments, row_actions
 from training.charter.backoffice.charter_actions import CHARTER_ACTION_VIEWS
@@ -33,7 +33,6 @@ from training.charter.backoffice.sections import (
 )
 from training.charter.backoffice.signed_documents import CharterPdfView
 from training.charter.companies import get_undeclared_seats, get_unreviewed_companies
-from training.charter.documents import format_percent
 from training.charter.ledger import SignedLine
 from training.charter.models import Funder, FundingCharter
 from training.charter.points_to_check import get_warnings_since_signature

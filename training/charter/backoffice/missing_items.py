@@ -7,8 +7,7 @@ from typing import TYPE_CHECKING
 
 from django.urls import reverse
 
-from cms.core.french import elide, euros
-from training.charter.documents import format_percent
+from cms.core.french import elide, euros, format_percent
 from training.charter.rules.completeness import SHARE_REQUIREMENTS, UnmetRequirement
 from training.charter.rules.completeness import CharterRequirement as Requirement
 from training.charter.rules.independence import IndustryShare

@@ -4,6 +4,7 @@ from decimal import Decimal
 
 from django import template
 
+from cms.core.french import format_percent
 from cms.site.pages.sections.site_sections import get_section_page
 from training.charter import documents
 from training.charter import register as funding_register
@@ -15,7 +16,7 @@ from training.charter.pending_updates import get_pending_update
 register = template.Library()
 
 register.filter("euros", documents.format_amount)
-register.filter("percent", documents.format_percent)
+register.filter("percent", format_percent)
 register.filter("tie", documents.format_interest)
 register.filter("line_amount", documents.format_line_amount)
 register.filter("budget_change", documents.format_budget_change)

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from decimal import ROUND_DOWN
 
 import django_filters
 from django import forms
@@ -25,7 +26,7 @@ from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
-from cms.core.french import format_count
+from cms.core.french import format_count, format_percent
 
 
 class OpenCampaignForm(forms.Form):
@@ -196,7 +197,8 @@ def get_progress_cells(counts: Counter[str]) -> list[int | str]:
     """Return the counts of a row and its response rate, rounded down so that 100 % means everyone."""
     asked = counts.total()
     answered = asked - counts[ConfirmationProgress.SILENT]
-    return [asked, *(counts[status] for status in ConfirmationProgress), f"{100 * answered // asked} %"]
+    rate = format_percent(answered, asked, decimals=0, rounding=ROUND_DOWN)
+    return [asked, *(counts[status] for status in ConfirmationProgress), rate]
 
 
 def format_answers_link(campaign: ConfirmationCampaign, college: int | None, label: str) -> str:

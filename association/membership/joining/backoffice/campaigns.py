@@ -17,7 +17,7 @@ from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectVi
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.errors import get_refusal
-from cms.core.french import french_date
+from cms.core.french import format_percent, french_date
 from cms.mail.counts import describe_email_count, describe_planned_emails
 
 
@@ -176,7 +176,7 @@ class CampaignInspectView(RecordInspectView):
         return TableSection(
             "Avancement",
             ["Collège", "Ont signé", "Membres", "Taux"],
-            [[row.college, row.signed, row.total, f"{row.percent} %"] for row in rows],
+            [[row.college, row.signed, row.total, format_percent(row.percent)] for row in rows],
             "Aucun membre.",
             tab=SUMMARY_TAB,
         )

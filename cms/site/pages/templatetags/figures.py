@@ -4,11 +4,12 @@ from decimal import Decimal
 
 from django import template
 
-from cms.core.french import euros, format_hours
+from cms.core.french import euros, format_hours, format_percent
 from cms.site.pages.templatetags.typography import NARROW_NBSP, NO_BREAK_SPACE
 
 register = template.Library()
 register.filter(euros)
+register.filter("percent", format_percent)
 register.filter("duration", format_hours)
 
 

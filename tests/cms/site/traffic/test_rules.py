@@ -8,13 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from cms.site.traffic import rules
-from cms.site.traffic.rules import (
-    format_percent_change,
-    get_percent_change,
-    is_download,
-    is_robot,
-    truncate_ip_address,
-)
+from cms.site.traffic.rules import get_percent_change, is_download, is_robot, truncate_ip_address
 
 hashes = st.lists(st.integers(0, 2**64 - 1), max_size=30)
 
@@ -112,13 +106,11 @@ def test_only_full_unconditional_responses_count_as_downloads(method, headers, c
 
 def test_oncomip_figures_give_expected_growth():
     """Oncomip's 2016 presentation claims « 50 % », which its own figures contradict."""
-    assert format_percent_change(get_percent_change(2543, 12438)) == "+389,1 %"
-    assert format_percent_change(get_percent_change(6559, 49120)) == "+648,9 %"
+    assert get_percent_change(2543, 12438) == Decimal("389.1")
+    assert get_percent_change(6559, 49120) == Decimal("648.9")
 
 
-def test_change_is_formatted_as_text():
-    changes = (Decimal("-3.04").quantize(Decimal("0.1")), get_percent_change(5, 5), None)
-    assert [format_percent_change(change) for change in changes] == ["\u22123,0 %", "0,0 %", ""]
+def test_change_needs_two_values_and_a_base():
     assert get_percent_change(0, 5) is get_percent_change(None, 5) is get_percent_change(5, None) is None
 
 
