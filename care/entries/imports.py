@@ -14,11 +14,12 @@ from association.records.names import normalize_for_search
 from care.entries.services import changes
 from care.entries.values import get_entry_values
 from care.models import Change, Entry
+from cms.core.locks import lock_records
 from cms.imports.analysis import find_stale_rows
 from cms.imports.audit_entries import CHANGE, CREATE, RESTORE
 from cms.imports.formats import INFO, ImportFormat, LineReader, WrittenRows
 from cms.imports.models import ImportEffect
-from cms.imports.records import State, format_changes_for_display, lock_records
+from cms.imports.records import State, format_changes_for_display
 from cms.imports.widgets import CellWidget
 
 if TYPE_CHECKING:

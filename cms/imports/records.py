@@ -13,6 +13,7 @@ from django.db.models import prefetch_related_objects
 from django.utils.formats import localize
 from django.utils.timezone import localtime
 
+from cms.core.locks import lock_records
 from cms.imports.analysis import find_stale_rows
 from cms.imports.attached_records import find_referencing_models
 from cms.imports.audit_entries import CHANGE, CREATE, RESTORE, ImportAuditBuilder
@@ -333,12 +334,6 @@ class RecordFormat(ImportFormat):
 def _get_changes_to_other_records(effect: ImportEffect) -> Sequence[list]:
     """Return [primary key, time of writing, old values] for each other record that a row changed."""
     return effect.undo_data.get("also", ())
-
-
-def lock_records(model: type[models.Model], keys: Iterable[int]) -> None:
-    """Lock records until the end of the transaction, in primary key order to avoid deadlocks."""
-    rows = model._default_manager.select_for_update(of=("self",)).filter(pk__in=keys)
-    list(rows.order_by("pk").values_list("pk"))
 
 
 def to_json_value(value: object) -> object:

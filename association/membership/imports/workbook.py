@@ -40,6 +40,7 @@ from association.people.imports.people import PeopleFormat
 from cms.core.dated import ends_after_q
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count, format_list
+from cms.core.locks import lock_records
 from cms.core.modules import is_available
 from cms.imports.analysis import get_raw_cells
 from cms.imports.audit_entries import ImportAuditBuilder
@@ -65,7 +66,7 @@ from cms.imports.formats import (
 )
 from cms.imports.models import ImportBatch, ImportEffect
 from cms.imports.reading import FileLine
-from cms.imports.records import State, lock_records
+from cms.imports.records import State
 
 
 class MemberOrganisationsFormat(OrganisationsFormat):

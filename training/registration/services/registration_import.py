@@ -7,11 +7,11 @@ from django.db.models import F
 from association.organisations.models import Organisation
 from association.people.models import Person
 from cms.core.french import elide
+from cms.core.locks import lock_records
 from cms.core.models import AuditEntry
 from cms.imports.audit_entries import CREATE, RESTORE, ImportAuditBuilder
 from cms.imports.formats import WrittenRows
 from cms.imports.models import ImportEffect, ImportRow
-from cms.imports.records import lock_records
 from training.catalogue.models import CourseSession, TicketType
 from training.catalogue.rules import SessionStatus
 from training.registration.models import Registration
