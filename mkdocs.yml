@@ -60,5 +60,6 @@ nav:
       - docs/funding-charter.md
       - docs/years-drill.md
       - docs/questions.md
+      - docs/requests.md
       - docs/releasing.md
       - demo/data/README.md

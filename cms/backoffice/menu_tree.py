@@ -188,6 +188,7 @@ MEMBERS = Section(
             "professionnels médecins contacts experts compétences",
         ),
         make_import_screen("people"),
+        Screen("Demandes en cours", "requests:index", "people.view_person", "relancer réponses attendues"),
     ),
     Subject(
         Screen("Cotisations", "due:index", "membership.view_due", "appel paiement impayés relance reçu"),

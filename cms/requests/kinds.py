@@ -101,6 +101,7 @@ class RequestKind[Row: Request]:
         actions: Those that make sense for it. Nobody can sign by telephone, for example.
         accepts_late_answers: Whether it stays open after its deadline, until it is closed.
         can_be_corrected: Whether a later answer replaces the first, while it is open.
+        is_signature: Whether its link signs. A page that others may open then never shows that link.
         form_class: The form of an answer. The default has only its button, labelled `submit_label`.
         button_label: The text of the button that opens the form, in an e-mail or on a page.
     """
@@ -119,6 +120,7 @@ class RequestKind[Row: Request]:
     actions: Set[Action] = frozenset(Action)
     accepts_late_answers = True
     can_be_corrected = False
+    is_signature = False
     form_class: type[forms.BaseForm] = forms.Form
     button_label = "Répondre"
     submit_label = "Envoyer ma réponse"
@@ -150,6 +152,10 @@ class RequestKind[Row: Request]:
     def get_first_recipients(self, recipients: Sequence[Recipient]) -> Sequence[Recipient]:
         """Return those of a request's recipients who get it at once. The others only get its reminders."""
         return recipients
+
+    def get_respondents(self, requests: Sequence[Row]) -> Mapping[int, Sequence[Recipient]]:
+        """Return who finds each request on their own page. By default, those who are written to."""
+        return self.get_recipients(requests)
 
     def get_readers(self, request: Row) -> Iterable[tokens.Recipient]:
         """Return the people and the addresses whose link still opens a request."""
@@ -202,6 +208,10 @@ class RequestKind[Row: Request]:
 
     # What staff see and do.
 
+    def get_permissions(self, *, to_change: bool = False) -> tuple[str, ...]:
+        """Return the permissions, any one of which shows its requests, or allows their actions."""
+        return (self.change_permission if to_change else self.view_permission,)
+
     def get_campaigns(self, user: User) -> QuerySet:
         """Return the campaigns that a user who has `view_permission` may see."""
         return self.campaign_model._default_manager.all()
@@ -217,6 +227,9 @@ class RequestKind[Row: Request]:
     def describe_answer(self, request: Row) -> str:
         """Return the text or the HTML that follows the status of a request. It must make no query."""
         return ""
+
+    def explain_no_recipient(self, request: Row) -> str:
+        return "Sans adresse e-mail"
 
     def check_action(self, action: Action, campaign: Any) -> None:
         """Raise BusinessRuleError if the app's own rules forbid one of `actions` for now."""
@@ -239,6 +252,9 @@ class RequestKind[Row: Request]:
     @property
     def has_campaign_table(self) -> bool:
         return issubclass(self.campaign_model, Campaign)
+
+    def is_allowed(self, user: User, *, to_change: bool = False) -> bool:
+        return any(map(user.has_perm, self.get_permissions(to_change=to_change)))
 
     def get_campaign(self, request: Row) -> Any:
         return getattr(request, self.campaign_field) if self.campaign_field else request

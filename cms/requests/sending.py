@@ -55,9 +55,12 @@ class OwedAnswer:
         return day is not None and day <= today() <= day + rules.MAX_DELAY
 
 
-def list_owed_answers(kind: RequestKind, requests: Iterable[Request]) -> list[OwedAnswer]:
+def list_owed_answers(
+    kind: RequestKind, requests: Iterable[Request], *, with_respondents: bool = False
+) -> list[OwedAnswer]:
     requests = list(requests)
-    recipients = kind.get_recipients(requests) if requests else {}
+    find = kind.get_respondents if with_respondents else kind.get_recipients
+    recipients = find(requests) if requests else {}
     return [
         OwedAnswer(kind, request, recipient)
         for request in requests
@@ -70,7 +73,7 @@ def get_owed_answers(reader: Any) -> list[OwedAnswer]:
     answers = []
     for kind in get_kinds():
         asked = kind.get_awaited().exclude(sent_at=None, next_email_on=None)
-        answers += list_owed_answers(kind, kind.filter_by_reader(asked, reader))
+        answers += list_owed_answers(kind, kind.filter_by_reader(asked, reader), with_respondents=True)
     return _sort([answer for answer in answers if answer.recipient.reader == reader])
 
 

@@ -12,7 +12,7 @@ from cms.core.refusals import shows_refusal_on_form
 from cms.links.tokens import PersonalLink
 from cms.links.views import PersonalLinkMixin
 from cms.requests import services
-from cms.requests.kinds import RequestKind, find_kind, get_kind
+from cms.requests.kinds import AnswerLink, RequestKind, find_kind, get_kind
 
 
 class RequestLinkMixin(PersonalLinkMixin):
@@ -28,7 +28,10 @@ class RequestLinkMixin(PersonalLinkMixin):
             return super().load_link(token)
         code, _, signed = token.partition(".")
         kind = find_kind(code)
-        return kind.link_class.load(signed) if kind else None
+        # A kind that has a page of its own is only answered there.
+        if kind is None or not issubclass(kind.link_class, AnswerLink):
+            return None
+        return kind.link_class.load(signed)
 
     @property
     def kind(self) -> RequestKind:

@@ -1,5 +1,6 @@
 """The script of test_local_folder.py: it uses the example's app, in a process where LOCAL_DIR names it."""
 
+import re
 from datetime import date
 from io import BytesIO
 
@@ -9,7 +10,7 @@ from django.core.checks import run_checks
 from django.db import connection
 from django.test import Client
 from django.urls import reverse
-from loans.models import EquipmentPage, Loan, LoanTermsPage
+from loans.models import EquipmentPage, Inventory, Loan, LoanTermsPage
 from pypdf import PdfReader
 
 from association.involvements.asking import NOW
@@ -22,6 +23,7 @@ from association.privacy.services.subjects import build_subject
 from association.questions.question import QUESTION_PARAM, Condition, Group, dump_question
 from cms.backoffice.roles import Role, sync_roles
 from cms.documents import pdf
+from cms.mail.models import Message
 from cms.mail.services import render_email
 from cms.ops.full_export.tables import ExportedTable, RecordNameCache, get_exported_models
 from cms.site.pages.blocks.sections import FeaturedBlock
@@ -88,6 +90,22 @@ def check_record() -> None:
     loan.delete()
 
 
+def check_request() -> None:
+    person = factories.create_person(email="anne@chu.invalid")
+    loan = Loan.objects.create(equipment="Borne", borrower=person, due_on=date(2020, 1, 1))
+    user = factories.UserFactory()
+    grant_role(user=user, role=Role.MEMBERSHIP_ADMINISTRATOR, by=None)
+    staff = Client()
+    staff.force_login(user)
+    staff.post(reverse("wagtailsnippets_loans_inventory:add"), {"due_on": "2099-01-01"})
+    [path] = set(re.findall(r"/demande/[^/]+/", Message.objects.get(kind="requests.request").text))
+    assert "Merci" in Client().post(path, {"condition": "Écran rayé"}, follow=True).text
+    screen = reverse("requests:campaign", args=["inventaire", Inventory.objects.get().pk])
+    assert "Écran rayé" in staff.get(screen).text
+    assert "Écran rayé" in staff.get(person.get_backoffice_url(), {"onglets": "tous"}).text
+    loan.delete()
+
+
 def check_merge_exports_and_erasure() -> None:
     survivor = factories.create_person()
     absorbed = factories.create_person()
@@ -121,5 +139,6 @@ def main() -> None:
     check_pages_and_styles()
     check_menu_and_permissions()
     check_record()
+    check_request()
     check_merge_exports_and_erasure()
     check_email_and_pdf()

@@ -54,7 +54,7 @@ class RequestInvolvement[Row: Request](Involvement[Row]):
     def __init__(self) -> None:
         self.kind = get_kind(self.kind_class.model)
         self.model = self.kind.model
-        self.permissions = (self.kind.view_permission,)
+        self.permissions = self.kind.get_permissions()
         outcomes: dict[EventKind, Sequence[Outcome]] = {}
         if "person" in self.kind.subject_fields:
             self.person = self.person or ("person",)

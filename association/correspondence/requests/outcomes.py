@@ -33,7 +33,7 @@ class ResendRequest(Resend[Request]):
     subject = "la demande"
 
     def __init__(self, kind: RequestKind) -> None:
-        self.send_permissions = (kind.change_permission,)
+        self.send_permissions = kind.get_permissions(to_change=True)
 
     def is_awaited(self, row: Request) -> bool:
         return row.sent_at is not None and not (row.answered_at or row.withdrawn_on)

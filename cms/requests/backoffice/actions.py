@@ -196,6 +196,12 @@ class NoteAnswerView(RequestActionView):
     success_message = "la réponse est enregistrée."
     consequences = ["Pour une réponse donnée par téléphone, en réunion ou sur papier. Votre nom y figure."]
 
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        own_url = self.kind.get_note_url(self.asked)
+        if own_url != request.path:
+            return redirect(own_url)
+        return super().dispatch(request, *args, **kwargs)
+
     def get_form(self, form_class: type[forms.BaseForm] | None = None) -> forms.BaseForm:
         form = self.kind.get_form(self.asked, **self.get_form_kwargs())
         form.fields["noted_on"] = DatePickerField("Date de la réponse", initial=today)

@@ -21,8 +21,7 @@ class CampaignMixin:
         kind = find_kind(self.kwargs["kind"])
         if kind is None:
             raise Http404
-        permission = kind.change_permission if self.changes_requests else kind.view_permission
-        if not self.request.user.has_perm(permission):
+        if not kind.is_allowed(self.request.user, to_change=self.changes_requests):
             raise PermissionDenied
         return kind
 

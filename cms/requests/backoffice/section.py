@@ -71,6 +71,7 @@ class RequestRow:
     name: str
     phone: str
     recipients: Sequence[Recipient]
+    no_recipient: str
     status: str
     answer: str
     actions: list[tuple[str, str]]
@@ -85,8 +86,8 @@ class RequestRow:
         if not (day and self.is_awaited and self.recipients):
             return ""
         if day > today():
-            return f"Relance le {french_date(day)}"
-        return "Envoi aujourd’hui" if day == today() or not self.request.sent_at else ""
+            return f"Relance le {french_date(day)}."
+        return "Envoi aujourd’hui." if day == today() or not self.request.sent_at else ""
 
 
 @dataclass
@@ -111,6 +112,10 @@ class RequestsSection:
     @cached_property
     def url(self) -> str:
         return reverse("requests:campaign", args=[self.kind.code, self.campaign.pk])
+
+    @property
+    def query(self) -> dict[str, str]:
+        return {"statut": self.status, "q": self.words}
 
     @cached_property
     def bar(self) -> SummaryBar:
@@ -149,6 +154,7 @@ class RequestsSection:
             link_to_record(subject) if subject else str(request),
             phone_link(getattr(subject, "phone", "")),
             recipients,
+            self.kind.explain_no_recipient(request),
             format_status(request),
             self.kind.describe_answer(request),
             [
@@ -166,6 +172,6 @@ class RequestsSection:
     def _filter_possible(
         self, views: Iterable[type[actions.CampaignActionView]], record: Any
     ) -> list[type[actions.CampaignActionView]]:
-        if not self.user.has_perm(self.kind.change_permission):
+        if not self.kind.is_allowed(self.user, to_change=True):
             return []
         return [view for view in views if not get_refusal(view.check, self.kind, record)]

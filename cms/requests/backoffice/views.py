@@ -5,6 +5,7 @@ from datetime import date
 from typing import Any
 
 from django.db.models import Count, Max, Q
+from django.urls import reverse
 from django.views.generic import TemplateView
 from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 
@@ -25,7 +26,8 @@ class CampaignView(CampaignMixin, WagtailAdminTemplateMixin, TemplateView):
         return str(self.campaign)
 
     def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
-        return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
+        index = {"url": reverse("requests:index"), "label": OpenCampaignsView.page_title}
+        return [*self.breadcrumbs_items, index, {"url": "", "label": self.page_title}]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         query = self.request.GET
@@ -64,7 +66,7 @@ class OpenCampaignsView(WagtailAdminTemplateMixin, TemplateView):
         return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        kinds = [kind for kind in get_kinds() if self.request.user.has_perm(kind.view_permission)]
+        kinds = [kind for kind in get_kinds() if kind.is_allowed(self.request.user)]
         campaigns = [campaign for kind in kinds for campaign in self.list_campaigns(kind)]
         campaigns.sort(key=lambda campaign: campaign.deadline or date.max)
         return super().get_context_data(**kwargs) | {"campaigns": campaigns}

@@ -6,9 +6,11 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.correspondence.requests.involvement import RequestInvolvement
 from association.involvements.events import DEPARTURES, PERSON_EVENTS, Change, Outcome
 from association.involvements.registry import Involvement, Line, Reading, Sentence, register
 from loans.models import Loan
+from loans.request_kinds import InventoryRequest
 
 
 class Recall(Outcome[Loan]):
@@ -43,3 +45,10 @@ class Loans(Involvement[Loan]):
     def describe(self, row: Loan, reading: Reading) -> Sentence:
         url = reverse("wagtailsnippets_loans_loan:edit", args=[row.pk])
         return Sentence(format_html('À rendre : <a href="{}">{}</a>', url, row.equipment))
+
+
+@register
+class InventoryAnswers(RequestInvolvement):
+    kind_class = InventoryRequest
+    code = "inventory"
+    label = "Inventaires"

@@ -2,4 +2,8 @@
 
 from association.merging.registry import MergeRelation, register_relations
 
-register_relations("people.Person", MergeRelation("loans.Loan", "borrower", singular="prêt", plural="prêts"))
+register_relations(
+    "people.Person",
+    MergeRelation("loans.Loan", "borrower", singular="prêt", plural="prêts"),
+    MergeRelation("loans.InventoryAnswer", "person", singular="inventaire", plural="inventaires"),
+)

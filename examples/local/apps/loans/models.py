@@ -1,9 +1,10 @@
-"""A loan, and two page types: one with Maillage's additions, and a plain Wagtail one."""
+"""A loan, an inventory, and two page types: one with Maillage's additions, and a plain Wagtail one."""
 
 from django.db import models
 from wagtail.fields import RichTextField
 from wagtail.models import Page
 
+from cms.requests.models import Campaign, Request
 from cms.site.pages.models import BasePage
 
 
@@ -17,6 +18,20 @@ class Loan(models.Model):
 
     def __str__(self) -> str:
         return self.equipment
+
+
+class Inventory(Campaign):
+    class Meta:
+        verbose_name = "inventaire"
+
+    def __str__(self) -> str:
+        return f"Inventaire n° {self.pk}"
+
+
+class InventoryAnswer(Request):
+    inventory = models.ForeignKey(Inventory, models.CASCADE)
+    person = models.ForeignKey("people.Person", models.CASCADE, related_name="+")
+    condition = models.CharField("état du matériel", max_length=200)
 
 
 class EquipmentPage(BasePage):

@@ -8,4 +8,6 @@ grant(
     "loans.add_loan",
     "loans.change_loan",
     "loans.delete_loan",
+    "loans.view_inventory",
+    "loans.add_inventory",
 )

@@ -10,3 +10,11 @@ declare_table(
     erasure=Erasure.DELETE,
     person=("borrower",),
 )
+declare_table(
+    "loans.InventoryAnswer",
+    "État du matériel, selon la personne",
+    purpose="Suivre le matériel que prête le réseau",
+    retention="Aussi longtemps que la fiche",
+    erasure=Erasure.DELETE,
+    person=("person",),
+)

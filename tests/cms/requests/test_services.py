@@ -1,0 +1,129 @@
+"""What the life of a request adds to test_every_kind.py, tried on the texts to read."""
+
+import pytest
+
+from association.people.models import PersonEmail
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.requests import rules, sending, services
+from cms.requests.backoffice.section import count_statuses
+from cms.requests.models import Status
+from tests import factories
+from tests.clock import advance_clock
+from tests.cms.requests.helpers import run_request_tasks
+from tests.cms.requests.readings import DAY, KIND, add_reader, get_request, open_round
+from tests.effects import record_effects
+
+
+def run_job(after_days=0):
+    advance_clock(after_days * DAY)
+    with record_effects() as effects:
+        sending.send_due_emails()
+    return effects.messages
+
+
+@pytest.mark.parametrize(("sent", "expected"), [(-9, -3), (-5, -3), (-4, 7), (5, 7), (6, None)])
+def test_next_reminder_is_the_first_that_leaves_a_pause(sent, expected):
+    day = rules.get_next_reminder([7 * DAY, -3 * DAY], today(), today() + sent * DAY)
+    assert day == (expected and today() + expected * DAY)
+
+
+def test_job_follows_the_schedule_for_the_silent_alone(campaign):
+    services.record_answer(request=get_request(campaign, "anne"), values={})
+    sent = [[message.address for message in run_job(days)] for days in (4, 1, 1, 6, 7)]
+    assert sent == [[], ["luc@chu.invalid"], [], ["luc@chu.invalid"], []]
+
+
+def test_reminder_that_is_long_overdue_is_dropped(campaign):
+    assert run_job(30) == []
+
+
+def test_one_reminder_lists_all_that_a_person_owes(campaign):
+    other = open_round(campaign.group, days=6, version="2")
+    services.record_answer(request=get_request(other, "luc"), values={})
+    to_anne, to_luc = sorted(run_job(5), key=lambda message: message.address)
+    assert [str(other) in message.text for message in (to_anne, to_luc)] == [True, False]
+    assert len(set(to_anne.text.split("/lecture/")[1:])) == 2
+    assert run_job(1) == []
+
+
+def test_staff_remind_the_silent_once_a_day(campaign):
+    services.record_answer(request=get_request(campaign, "anne"), values={})
+    advance_clock(DAY)
+    with record_effects() as effects:
+        assert services.remind(kind=KIND, campaign=campaign) == 1
+        run_request_tasks()
+    assert (effects.actions, effects.emails) == (
+        ["requests.remind"],
+        [("requests.reminder", "luc@chu.invalid")],
+    )
+    assert get_request(campaign, "luc").next_email_on == campaign.due_on
+    with pytest.raises(BusinessRuleError, match="Personne n’est à relancer"):
+        services.remind(kind=KIND, campaign=campaign)
+
+
+def test_only_newcomers_are_asked_and_the_worker_writes_to_a_crowd(campaign, monkeypatch):
+    monkeypatch.setattr(sending, "BATCH_SIZE", 1)
+    services.withdraw(request=get_request(campaign, "luc"))
+    for name in ("zoe", "yann"):
+        add_reader(campaign.group, name)
+    with record_effects() as effects:
+        assert services.ask(kind=KIND, campaign=campaign) == 2
+    assert (effects.actions, effects.emails) == (["requests.ask"], [])
+    with record_effects() as effects:
+        run_request_tasks()
+    assert [address for _, address in effects.emails] == ["yann@chu.invalid", "zoe@chu.invalid"]
+    with pytest.raises(BusinessRuleError, match="aucun destinataire"):
+        services.ask(kind=KIND, campaign=campaign)
+
+
+def test_person_without_an_address_is_asked_once_they_have_one(campaign):
+    person = factories.create_group_role(campaign.group).person
+    services.ask(kind=KIND, campaign=campaign)
+    assert run_job(1) == []
+    PersonEmail.objects.create(person=person, address="zoe@chu.invalid", preferred=True)
+    assert [(message.kind, message.address) for message in run_job()] == [
+        ("requests.request", "zoe@chu.invalid")
+    ]
+
+
+def test_asking_again_reopens_an_answer(campaign):
+    request = services.record_answer(request=get_request(campaign, "anne"), values={})
+    with pytest.raises(BusinessRuleError, match="déjà enregistrée"):
+        services.record_answer(request=request, values={})
+    with record_effects() as effects:
+        services.ask_again(kind=KIND, campaign=campaign, requests=[request])
+    assert (effects.actions, effects.emails) == (["requests.ask"], [("requests.request", "anne@chu.invalid")])
+    assert count_statuses(KIND, campaign) == {Status.AWAITED: 2}
+
+
+def test_figures_of_a_closed_campaign_ignore_later_departures(campaign):
+    roles = campaign.group.roles.order_by("pk")
+    roles.filter(pk=roles.first().pk).update(end_on=today())
+    with record_effects() as effects:
+        services.close(kind=KIND, campaign=campaign)
+    roles.update(end_on=today())
+    assert (effects.actions, effects.emails) == (["requests.close"], [])
+    assert count_statuses(KIND, campaign) == {Status.MISSED: 1, Status.WITHDRAWN: 1}
+    counted = KIND.add_counts(KIND.campaign_model.objects.all()).get()
+    assert (counted.asked_count, counted.answered_count, counted.awaited_count) == (1, 0, 0)
+
+
+def test_reopening_sends_no_reminder_that_was_missed(campaign):
+    services.close(kind=KIND, campaign=campaign)
+    advance_clock(6 * DAY)
+    services.reopen(kind=KIND, campaign=campaign)
+    assert run_job() == []
+    assert len(run_job(6)) == 2
+
+
+def test_past_deadline_and_future_answer_are_refused(campaign):
+    with pytest.raises(BusinessRuleError, match="déjà passée"):
+        services.move_deadline(kind=KIND, campaign=campaign, due_on=today() - DAY)
+    with pytest.raises(BusinessRuleError, match="futur"):
+        services.record_answer(request=get_request(campaign, "anne"), values={}, on=today() + DAY)
+
+
+def test_personal_request_goes_to_no_other_address(campaign):
+    with pytest.raises(BusinessRuleError, match="n’existe pas"):
+        services.change_recipient(request=get_request(campaign, "anne"), address="autre@chu.invalid")
