@@ -234,12 +234,18 @@ class RequestKind[Row: Request]:
     def check_action(self, action: Action, campaign: Any) -> None:
         """Raise BusinessRuleError if the app's own rules forbid one of `actions` for now."""
 
+    def check_request_action(self, action: Action, request: Row) -> None:
+        """Do the same for an action on one request. It must make no query."""
+
     def lock_campaign(self, campaign: Any) -> Any:
         """Take the lock under which the app changes a campaign and its requests, and return it afresh."""
         return lock_record(campaign)
 
     def after_action(self, action: Action, record: Any, user: User | None) -> None:
         """Do what follows a withdrawal, given the request, or an action on a campaign, given that."""
+
+    def before_restore(self, request: Row) -> None:
+        """Put back what followed the withdrawal of a locked request."""
 
     # What follows from the above.
 

@@ -252,12 +252,14 @@ def check_can_answer(request: Request) -> None:
 
 def check_request_action(request: Request, action: Action) -> None:
     """Raise BusinessRuleError unless staff can note the answer of a request, pass it on or withdraw it."""
-    if action not in get_kind(type(request)).actions:
+    kind = get_kind(type(request))
+    if action not in kind.actions:
         raise BusinessRuleError("Cette action n’existe pas pour ce type de demande.")
     if action == Action.NOTE_ANSWER:
         check_can_answer(request)
     else:
         check_is_awaited(request)
+    kind.check_request_action(action, request)
 
 
 @transaction.atomic
@@ -295,6 +297,14 @@ def set_answered(request: Request, *, on: date | None = None, noted_by: User | N
     request.noted_by = noted_by
     request.withdrawn_on = None
     request.next_email_on = None
+
+
+def set_awaited(request: Request) -> None:
+    """Take back the answer of a locked request, without saving it. The reminders to come are sent."""
+    schedule = get_kind(type(request)).schedule
+    request.answered_at = None
+    request.noted_by = None
+    request.next_email_on = rules.get_next_reminder(schedule, request.request_deadline, today())
 
 
 def get_noon(day: date) -> datetime:
@@ -343,9 +353,10 @@ def withdraw(*, request: Request, user: User | None = None) -> None:
         raise BusinessRuleError(ANSWERED_MESSAGE)
     if request.withdrawn_on:
         raise BusinessRuleError(WITHDRAWN_MESSAGE)
+    kind = get_kind(type(request))
+    kind.check_request_action(Action.WITHDRAW, request)
     request.withdrawn_on = today()
     request.save(update_fields=["withdrawn_on"])
-    kind = get_kind(type(request))
     audit.record(kind.get_campaign(request), "requests.withdraw", user=user, data={"request": request.pk})
     kind.after_action(Action.WITHDRAW, request, user)
 
@@ -370,4 +381,5 @@ def restore(*, request: Request, user: User | None = None) -> None:
     kind = get_kind(type(request))
     if not kind.get_rows().filter(kind.get_expected_filter()).contains(request):
         raise BusinessRuleError("Ce destinataire n’est plus concerné par cette demande.")
+    kind.before_restore(request)
     ask_again(kind=kind, campaign=kind.get_campaign(request), requests=[request], user=user)
