@@ -58,7 +58,7 @@ def replace_author(content: dict, absorbed_id: int, survivor_id: int) -> dict:
 
 
 def _get_progress(review: GuidelineReview) -> tuple[bool, bool]:
-    return review.answered_on is not None, review.withdrawn_on is None
+    return review.answered_at is not None, review.withdrawn_on is None
 
 
 def merge_reviews(sides):

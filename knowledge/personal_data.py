@@ -61,12 +61,11 @@ declare_table(
         "Référentiel": "page__title",
         "Relecture": "stage",
         "Demandée le": "asked_on",
-        "Envoyée à": "address",
         "Dernier e-mail": "sent_at",
+        "Reçue le": "answered_at",
         "Avis": "answer",
         "Remarques": "comment",
     },
-    # The links in the e-mails that the reviewer received then stop working.
     anonymous_values={"address": ""},
 )
 declare_table(

@@ -14,6 +14,7 @@ from wagtail.actions.publish_page_revision import PublishPageRevisionAction
 
 from association.groups.models import GroupRole, WorkingGroup
 from cms.core.french import french_date
+from cms.requests.services import record_answer
 from cms.site.pages.models import HomePage, Theme
 from demo.cms.site.pages.text import add_page, apply_typography, build_paragraph
 from demo.knowledge.guideline_attachments import create_attachments
@@ -220,7 +221,7 @@ def _publish_versions(page, status, text, author):
         for stage, person in zip(("internal", "external"), readers, strict=True):
             page.reviews.create(
                 version=number, stage=stage, person=person, asked_on=day - timedelta(days=60),
-                answered_on=day - timedelta(days=30), answer=ANSWERS[stage],
+                answered_at=local_datetime(day - timedelta(days=30), 12, 0), answer=ANSWERS[stage],
             )  # fmt: skip
         status.current_version = version
         status.public_revision = revision
@@ -252,7 +253,7 @@ def _advance_draft(page, status, text, author):
             return
         review = reviews.request_review(lifecycle=status, stage=stage, person=role.person, user=author)
         if stage == "internal" and text.state == "external_review":
-            reviews.record_review_answer(lifecycle=status, review=review, answer="remarks", user=author)
+            record_answer(request=review, values={"answer": "remarks"}, noted_by=author)
             reviews.close_review(lifecycle=status, user=author)
 
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from django.apps import apps
 from django.db.models import CharField, DateField, IntegerField, Value
-from django.db.models.functions import Cast
+from django.db.models.functions import Cast, TruncDate
 
 from association.groups import public_pages
 from association.groups.models import GroupsPage
@@ -129,11 +129,11 @@ def _run_union_query(page, number, group, author_rows):
     Returns:
         The VersionCredits, and {person id: name}.
     """
-    answered_reviews = GuidelineReview.objects.filter(page=page.pk, version=number).exclude(answered_on=None)
+    answered_reviews = GuidelineReview.objects.filter(page=page.pk, version=number).exclude(answered_at=None)
     rows = _union_branch(
         answered_reviews,
         "review", "pk", _as_text("person__first_name"), _as_text("person__last_name"), _as_text("stage"),
-        _as_text("answer"), EMPTY_TEXT, Cast("answered_on", DateField()),
+        _as_text("answer"), EMPTY_TEXT, TruncDate("answered_at"),
     ).union(
         author_rows,
         _union_branch(

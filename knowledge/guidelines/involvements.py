@@ -1,38 +1,27 @@
 """The guidelines that a person wrote or reviewed."""
 
-from collections.abc import Sequence
 from typing import Any
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Q, QuerySet
 from django.utils.html import format_html
 
+from association.correspondence.requests.involvement import RequestInvolvement
 from association.involvements.events import ALL_EVENTS, DEPARTURES, Change
 from association.involvements.qualifiers import Choices, Records
-from association.involvements.registry import Involvement, Line, Reading, Sentence, register
-from association.involvements.resending import on_new_address
+from association.involvements.registry import Involvement, Reading, Sentence, register
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.french import french_date
+from cms.requests.backoffice.section import format_status
 from knowledge.guidelines.outcomes import KeepAuthor, PassReview, WithdrawReview
-from knowledge.guidelines.resending import ResendReviewLink
+from knowledge.guidelines.request_kinds import ReviewRequest
 from knowledge.models import GuidelineAuthor, GuidelinePage, GuidelineReview
 
-VIEW_PERMISSIONS = ("knowledge.view_guidelinelifecycle",)
 GUIDELINE = Records(
     "guideline",
     "Référentiel",
     "page",
     lambda _: GuidelinePage.objects.filter(lifecycle__isnull=False).only("title"),
 )
-
-
-def _select_guideline(rows: QuerySet) -> QuerySet:
-    """Load the guideline of each row without its text, which is long."""
-    rows = rows.select_related("page__lifecycle__current_version")
-    return rows.defer("page__body", "page__lifecycle__current_version__content")
-
-
-def _link_to_guideline(row: Any) -> str:
-    return link_to_record(row.page.lifecycle, row.page.title)
 
 
 @register
@@ -44,7 +33,7 @@ class GuidelinesWritten(Involvement[GuidelineAuthor]):
     noun = "un référentiel rédigé"
     current_words = "non retiré"
     model = GuidelineAuthor
-    permissions = VIEW_PERMISSIONS
+    permissions = ("knowledge.view_guidelinelifecycle",)
     person = ("person",)
     start = "page__lifecycle__current_version__validated_on"
     outcomes = dict.fromkeys(DEPARTURES, [KeepAuthor()])
@@ -61,11 +50,14 @@ class GuidelinesWritten(Involvement[GuidelineAuthor]):
         return Q(page__lifecycle__withdrawn_on=None)
 
     def prepare(self, rows: QuerySet[GuidelineAuthor], reading: Reading) -> QuerySet[GuidelineAuthor]:
-        return _select_guideline(rows).order_by("page__title")
+        """Load the guideline of each row without its text, which is long."""
+        rows = rows.select_related("page__lifecycle__current_version").order_by("page__title")
+        return rows.defer("page__body", "page__lifecycle__current_version__content")
 
     def describe(self, row: Any, reading: Reading) -> Sentence:
         lifecycle = row.page.lifecycle
-        text = format_html("Référentiel « {} » : {}", _link_to_guideline(row), row.get_role_display().lower())
+        guideline = link_to_record(lifecycle, row.page.title)
+        text = format_html("Référentiel « {} » : {}", guideline, row.get_role_display().lower())
         version = lifecycle.current_version
         if version is None:
             return Sentence(text, status=status_tag("Jamais publié", Tone.NEUTRAL))
@@ -76,61 +68,37 @@ class GuidelinesWritten(Involvement[GuidelineAuthor]):
 
 
 @register
-class GuidelinesReviewed(Involvement[GuidelineReview]):
+class GuidelinesReviewed(RequestInvolvement[GuidelineReview]):
+    kind_class = ReviewRequest
     code = "guideline_review"
     label = "Relectures de référentiels"
     noun = "une relecture de référentiel"
-    current_words = "en attente"
     past_values = {"answer": GuidelineReview.Answer.values}
-    model = GuidelineReview
-    permissions = VIEW_PERMISSIONS
-    person = ("person",)
     start = "asked_on"
-    line = Line.OPEN
     position = 66
-    outcomes = {
-        **dict.fromkeys(DEPARTURES, [WithdrawReview(), PassReview()]),
-        **on_new_address(ResendReviewLink()),
-    }
-    unaffected_by = ALL_EVENTS.difference(outcomes)
+    own_outcomes = dict.fromkeys(DEPARTURES, [WithdrawReview(), PassReview()])
     qualifiers = (
         GUIDELINE,
         Choices("answer", "Avis", "answer", GuidelineReview.Answer.choices),
     )
 
     def get_rows(self) -> QuerySet[GuidelineReview]:
+        """Return the reviews of the published versions too."""
         return GuidelineReview.objects.filter(page__lifecycle__isnull=False)
 
     def get_current_filter(self) -> Q:
-        """Match the requests that await an answer about the version in preparation."""
-        return self._get_unanswered_filter() & Q(page__lifecycle__reviews_closed_on=None)
+        return super().get_current_filter() & Q(page__lifecycle__reviews_closed_on=None)
 
     def get_held_filter(self, change: Change) -> Q:
         """Match those of a closed review too, which may be opened again."""
-        return self._get_unanswered_filter()
+        return Q(answered_at=None, withdrawn_on=None) & self.kind.get_open_filter()
 
-    def _get_unanswered_filter(self) -> Q:
-        is_first_version = Q(page__lifecycle__current_version=None)
-        is_next_version = Q(version__gt=F("page__lifecycle__current_version__number"))
-        return Q(answered_on=None, withdrawn_on=None) & (is_first_version | is_next_version)
-
-    def prepare(self, rows: QuerySet[GuidelineReview], reading: Reading) -> QuerySet[GuidelineReview]:
-        return _select_guideline(rows).annotate(is_awaited=self.get_current_filter())
-
-    def describe(self, row: Any, reading: Reading) -> Sentence:
-        guideline = _link_to_guideline(row)
-        text = format_html(
-            "{} du référentiel « {} », version {}", row.get_stage_display(), guideline, row.version
-        )
+    def describe(self, row: GuidelineReview, reading: Reading) -> Sentence:
+        """Leave out the remarks, which are long."""
+        text = format_html("{}, version {}", self.name_request(row, reading), row.version)
+        details = [row.get_stage_display()]
         if row.answered_on:
-            answer = f"Avis reçu le {french_date(row.answered_on)} : {row.get_answer_display().lower()}"
-            return Sentence(text, details=[answer])
-        if row.withdrawn_on:
-            return Sentence(text, status=status_tag("Demande retirée", Tone.NEUTRAL))
-        if not row.is_awaited:
-            return Sentence(text, status=status_tag("Sans réponse", Tone.NEUTRAL))
-        asked = f"Demandée le {french_date(row.asked_on)}"
-        return Sentence(text, details=[asked], status=status_tag("En attente", Tone.WARNING))
-
-    def summarise(self, rows: Sequence[GuidelineReview], reading: Reading) -> list[str]:
-        return [format_html("Relecture attendue : {}", _link_to_guideline(row)) for row in rows]
+            details.append(
+                f"Avis reçu le {french_date(row.answered_on)} : {row.get_answer_display().lower()}"
+            )
+        return Sentence(text, details, format_status(row))

@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.db.models import QuerySet
 
-from association.involvements.events import Change, Outcome
+from association.correspondence.requests.outcomes import WithdrawRequest
+from association.involvements.events import Change
 from association.involvements.outcomes import Keep, check_successor
-from cms.core.errors import get_refusal
-from knowledge.guidelines.services.review_links import ReviewLink, is_review_open
-from knowledge.guidelines.services.review_requests import withdraw_request
+from knowledge.guidelines.request_kinds import ReviewLink
 from knowledge.guidelines.services.reviews import request_review
-from knowledge.guidelines.services.states import check_in_preparation
 from knowledge.models import GuidelineAuthor, GuidelineReview
 
 if TYPE_CHECKING:
@@ -28,19 +26,12 @@ class KeepAuthor(Keep):
         return []
 
 
-class WithdrawReview(Outcome[GuidelineReview]):
-    code = "end"
+class WithdrawReview(WithdrawRequest):
     label = "Est retirée, avec son lien"
 
-    def is_possible(self, row: GuidelineReview, change: Change) -> bool:
-        return not get_refusal(check_in_preparation, row.page.lifecycle)
-
-    def get_watched_rows(self, row: GuidelineReview, change: Change) -> list[QuerySet]:
+    def get_watched_rows(self, row: Any, change: Change) -> list[QuerySet]:
         same_stage = GuidelineReview.objects.filter(page=row.page_id, version=row.version, stage=row.stage)
         return [same_stage, ReviewLink.get_revocations(row.pk)]
-
-    def apply(self, row: GuidelineReview, change: Change, user: User | None) -> None:
-        withdraw_request(lifecycle=row.page.lifecycle, review=row, user=user)
 
 
 class PassReview(WithdrawReview):
@@ -49,11 +40,11 @@ class PassReview(WithdrawReview):
     permission = "knowledge.submit_guidelinelifecycle"
     needs_successor = True
 
-    def get_told(self, row: GuidelineReview, change: Change) -> list[Person]:
-        is_sent = change.successor and is_review_open(row.page.lifecycle, row)
+    def get_told(self, row: Any, change: Change) -> list[Person]:
+        is_sent = change.successor and row.is_stage_open
         return [change.successor] if is_sent else []
 
-    def apply(self, row: GuidelineReview, change: Change, user: User | None) -> None:
+    def apply(self, row: Any, change: Change, user: User | None) -> None:
         check_successor(change)
         super().apply(row, change, user)
         request_review(

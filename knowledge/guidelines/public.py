@@ -4,13 +4,10 @@ from datetime import timedelta
 
 from django import forms
 from django.http import Http404
-from django.shortcuts import redirect
 from django.utils.functional import cached_property
-from django.views.generic import TemplateView
 
 from cms.core.cleaners import normalize_line, normalize_multiline
-from cms.core.errors import BusinessRuleError
-from cms.links.views import PersonalLinkMixin
+from cms.requests.views import AnswerView
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 from cms.site.pages.files.references import find_files
 from cms.site.pages.files.signed_urls import sign_file_urls
@@ -19,9 +16,8 @@ from cms.site.pages.public_forms.form_fields import HoneypotForm
 from cms.site.pages.public_forms.visitor_forms import VisitorFormView
 from knowledge.guidelines import public_page
 from knowledge.guidelines.compared_text import compare_guidelines
+from knowledge.guidelines.request_kinds import ReviewAnswerForm, ReviewLink
 from knowledge.guidelines.services import feedback
-from knowledge.guidelines.services.review_links import ReviewLink
-from knowledge.guidelines.services.review_requests import answer_by_link
 from knowledge.models import GuidelineFeedback, GuidelinePage, GuidelineReview
 
 # The feedback form of a guideline (« Donner votre avis ») has its own URL.
@@ -79,7 +75,6 @@ class FeedbackSentView(FeedbackView):
 
 # A reviewer opens a personal link to read a draft guideline and answer.
 
-MAX_COMMENT_LENGTH = 5000
 #: How long the files of a draft stay readable after its page was loaded.
 DRAFT_FILES_LIFETIME = timedelta(hours=24)
 Answer = GuidelineReview.Answer
@@ -90,24 +85,13 @@ REVIEW_ANSWER_CHOICES = [
 ]
 
 
-class ReviewerForm(forms.Form):
+class ReviewerForm(ReviewAnswerForm):
     answer = forms.ChoiceField(
         label="Ce texte peut-il être validé ?",
         choices=REVIEW_ANSWER_CHOICES,
         widget=forms.RadioSelect,
         error_messages={"required": "Choisissez un avis.", "invalid_choice": "Choisissez l’un des avis."},
     )
-    comment = forms.CharField(
-        label="Remarques",
-        required=False,
-        max_length=MAX_COMMENT_LENGTH,
-        widget=forms.Textarea(attrs={"rows": 8}),
-        help_text="Corrections à apporter, transmises aux auteurs et à l’équipe du réseau. N’indiquez "
-        "aucune information sur un patient.",
-    )
-
-    def clean_comment(self):
-        return normalize_multiline(self.cleaned_data["comment"])
 
     def clean(self):
         data = super().clean()
@@ -117,20 +101,14 @@ class ReviewerForm(forms.Form):
         return data
 
 
-class ReviewGuidelineView(PersonalLinkMixin, TemplateView):
-    """The page where a reviewer reads the submitted text and answers.
+class ReviewGuidelineView(AnswerView):
+    """The page where a reviewer reads the submitted text and answers."""
 
-    A GET request records nothing. The link is personal and expires when the review ends.
-    """
-
-    template_name = "knowledge/guidelines/reviewing.html"
     link_class = ReviewLink
-    target_name = "review"
-    invalid_link_template = "knowledge/guidelines/review_link_expired.html"
 
     @cached_property
     def draft(self) -> GuidelinePage:
-        return self.review.page.lifecycle.submitted_revision.as_object()
+        return self.asked.page.lifecycle.submitted_revision.as_object()
 
     def render_to_response(self, context, **kwargs):
         response = super().render_to_response(context, **kwargs).render()
@@ -139,30 +117,20 @@ class ReviewGuidelineView(PersonalLinkMixin, TemplateView):
         )
         return response
 
+    def get_form(self, form_class=None):
+        return ReviewerForm(**self.get_form_kwargs())
+
     def get_context_data(self, **kwargs):
-        guideline_context = public_page.page_context(self.draft, preview=True)
-        form = None if self.review.answered_on else ReviewerForm()
-        lifecycle = self.review.page.lifecycle
+        lifecycle = self.asked.page.lifecycle
         published_text = lifecycle.get_published_text()
         return {
             **super().get_context_data(**kwargs),
-            **guideline_context,
-            "review": self.review,
-            "form": form,
+            **public_page.page_context(self.draft, preview=True),
             "published": lifecycle.current_version,
             "changes": compare_guidelines(published_text, self.draft).passages if published_text else None,
-            **kwargs,
         }
 
-    def post(self, request, token):
-        if is_rate_limited(request, "guideline_review", key=str(self.review.pk)):
+    def post(self, request, *args, **kwargs):
+        if is_rate_limited(request, "guideline_review", key=str(self.asked.pk)):
             return too_many_requests(request)
-        form = ReviewerForm(request.POST)
-        if form.is_valid():
-            try:
-                answer_by_link(review=self.review, **form.cleaned_data)
-            except BusinessRuleError as error:
-                form.add_error(None, str(error))
-            else:
-                return redirect("guideline_review", token=token)
-        return self.render_to_response(self.get_context_data(form=form))
+        return super().post(request, *args, **kwargs)

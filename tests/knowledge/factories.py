@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 from association.people.services.declarations import declare_interests
+from cms.requests.services import get_noon, record_answer
 from cms.site.pages.models import Theme
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.services import publication, reviews
@@ -77,7 +78,7 @@ def complete_reviews(lifecycle):
     reviews.submit(lifecycle=lifecycle)
     for stage in ("internal", "external"):
         review = reviews.request_review(lifecycle=lifecycle, stage=stage, person=factories.create_person())
-        reviews.record_review_answer(lifecycle=lifecycle, review=review, answer="favourable")
+        record_answer(request=review, values={"answer": "favourable"})
         reviews.close_review(lifecycle=lifecycle)
     return get_guideline_status(lifecycle.page)
 
@@ -86,7 +87,7 @@ def validate_draft(lifecycle, on=None, **fields):
     """Validate a draft. Its closed reviews are stored directly, which is much quicker than their workflow."""
     lifecycle = get_guideline_status(lifecycle.page)
     day = on or factories.today()
-    answered = {"asked_on": day, "answered_on": day, "answer": "favourable", "is_requested_by_email": False}
+    answered = {"asked_on": day, "answered_at": get_noon(day), "answer": "favourable"}
     for stage in ("internal", "external"):
         create_review(lifecycle, None, version=lifecycle.next_number, stage=stage, **answered)
     set_state(lifecycle, "external_review", reviews_closed_on=day)
@@ -123,6 +124,6 @@ def set_state(lifecycle, state, **fields):
 
 def create_review(lifecycle, name, **fields):
     """Store a request for the internal review, asked by e-mail but not sent yet."""
-    values = {"version": 1, "stage": "internal", "asked_on": factories.today(), "is_requested_by_email": True}
+    values = {"version": 1, "stage": "internal", "next_email_on": factories.today()}
     person = factories.create_person(email=name and f"{name}@chu.invalid")
     return lifecycle.page.reviews.create(person=person, **values | fields)

@@ -7,6 +7,7 @@ from wagtail.models import WorkflowState
 
 from association.people.models import InterestDeclaration
 from cms.core.errors import BusinessRuleError
+from cms.requests.services import record_answer
 from cms.site.editorial.pages_to_review import filter_drafts
 from knowledge.guidelines.services import publication, reviews
 from knowledge.models import GuidelinePage
@@ -48,7 +49,7 @@ def test_review_cannot_close_on_revision_not_sent_to_reviewers(status):
     stale_page = status.page.get_latest_revision_as_object()
     reviews.submit(lifecycle=status)
     review = reviews.request_review(lifecycle=status, stage="internal", person=factories.create_person())
-    reviews.record_review_answer(lifecycle=status, review=review, answer="favourable")
+    record_answer(request=review, values={"answer": "favourable"})
     stale_page.save_revision()
     with pytest.raises(BusinessRuleError, match="a changé depuis qu’il a été soumis"):
         reviews.close_review(lifecycle=status)

@@ -21,7 +21,7 @@ def test_merge_updates_author_in_page_drafts_and_versions(site):
     )
     status.page.reviews.create(
         version=2, stage="external", person=absorbed, asked_on=factories.today(), answer="favourable",
-        answered_on=factories.today(),
+        answered_at=factories.now(),
     )  # fmt: skip
     before = take_snapshot()
     merge_record = absorb(survivor, absorbed)
@@ -41,7 +41,9 @@ def test_merge_creates_no_duplicate_author_or_reviewer(site):
     today = factories.today()
     for person in (survivor, absorbed):
         status.page.reviews.create(version=1, stage="internal", person=person, asked_on=today)
-    status.page.reviews.filter(person=absorbed).update(answer="remarks", answered_on=today, comment="Oui")
+    status.page.reviews.filter(person=absorbed).update(
+        answer="remarks", answered_at=factories.now(), comment="Oui"
+    )
     before = take_snapshot()
     GuidelineAuthor.objects.bulk_create(
         GuidelineAuthor(page=status.page, person=person) for person in (survivor, absorbed)

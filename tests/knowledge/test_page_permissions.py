@@ -11,6 +11,7 @@ from wagtail.actions.publish_page_revision import PublishPageRevisionAction
 from wagtail.models import Page, Revision, WorkflowState
 
 from cms.backoffice.roles import Role
+from cms.requests.services import record_answer
 from cms.site.pages.models import StandardPage
 from knowledge.guidelines.services import reviews
 from knowledge.models import GuidelinePage
@@ -179,7 +180,7 @@ def test_wagtail_workflow_view_also_updates_state(draft, client, create_staff_us
         client.post(url)
         assert knowledge_factories.get_guideline_status(draft.page).state == "internal_review"
         review = reviews.request_review(lifecycle=draft, stage="internal", person=factories.create_person())
-        reviews.record_review_answer(lifecycle=draft, review=review, answer="favourable")
+        record_answer(request=review, values={"answer": "favourable"})
     client.post(url, {"comment": "Vu"})
     expected = {"approve": "external_review", "reject": "drafting"}[action]
     assert knowledge_factories.get_guideline_status(draft.page).state == expected

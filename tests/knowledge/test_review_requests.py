@@ -3,7 +3,6 @@
 import re
 from datetime import timedelta
 
-import pytest
 from django.urls import resolve, reverse
 from wagtail.models import TaskState
 
@@ -14,18 +13,19 @@ from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
 from association.people.models import Person, PersonEmail
 from association.people.services.declaration_requests import DeclarationLink
-from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.core.dated import today
-from cms.core.errors import BusinessRuleError
-from cms.core.models import AuditEntry
 from cms.mail.models import Message
+from cms.requests.kinds import get_kind
+from cms.requests.sending import send_due_emails
+from cms.requests.services import record_answer, remind, withdraw
 from cms.site.pages.backoffice import pages_to_review_panel
-from knowledge.guidelines.services import review_requests, reviews
-from knowledge.guidelines.services.review_links import ReviewLink
+from knowledge.guidelines.request_kinds import ReviewLink
+from knowledge.guidelines.services import reviews
 from knowledge.models import GuidelineReview
 from tests import factories
 from tests.association.life_events.helpers import enter_event
+from tests.clock import advance_clock
 from tests.knowledge import factories as knowledge_factories
 from tests.knowledge.drug_factories import create_document
 from tests.public_site import build_file_block, create_image
@@ -52,7 +52,7 @@ def asked(lifecycle, person=None, stage="internal"):
 
 def link():
     """Return the URL in the last e-mail."""
-    email = Message.objects.filter(**REQUESTS).order_by("pk").last()
+    email = Message.objects.filter(text__contains="/avis/relecture/").order_by("pk").last()
     return re.search(r"/avis/relecture/[^\s\"<]+", email.text)[0]
 
 
@@ -62,6 +62,12 @@ def is_valid(url):
 
 def again(review):
     return GuidelineReview.objects.get(pk=review.pk)
+
+
+def remind_tomorrow(review):
+    advance_clock(timedelta(days=1))
+    remind(kind=get_kind(GuidelineReview), campaign=review.page.lifecycle)
+    send_due_emails()
 
 
 @shared_fixture
@@ -125,9 +131,7 @@ class TestAnswering:
         client.post(link(), {"answer": "favourable", "comment": ""})
         review = again(review)
         assert (review.answer, review.comment) == ("remarks", "Revoir le bilan.\n\nMerci.")
-        assert (review.answered_on, review.answered_online) == (today(), True)
-        actions = AuditEntry.objects.for_instance(review.page.lifecycle).values_list("action", flat=True)
-        assert {"knowledge.answer_review", "knowledge.answer_by_link"} <= set(actions)
+        assert (review.answered_on, review.noted_by) == (today(), None)
 
     def test_requested_changes_require_a_comment(self, review, client):
         for answer in ["remarks", "unfavourable"]:
@@ -136,11 +140,6 @@ class TestAnswering:
                 assert response.status_code == 200, (answer, comment)
                 assert "Indiquez les corrections à apporter." in response.text, (answer, comment)
                 assert again(review).answered_on is None, (answer, comment)
-
-    def test_answer_to_request_withdrawn_meanwhile_is_rejected(self, review):
-        with pytest.raises(BusinessRuleError, match="n’est plus valide"):
-            GuidelineReview.objects.filter(pk=review.pk).update(withdrawn_on=today())
-            review_requests.answer_by_link(review=review, answer="favourable")
 
     def test_review_answers_are_rate_limited(self, review, client, set_rate_limit):
         set_rate_limit("guideline_review", "1/h/key")
@@ -151,21 +150,21 @@ class TestLinkExpiry:
     def dead(self, client, address):
         """Assert that a review URL shows the expired link page and accepts no answer."""
         response = client.get(address)
-        assert response.status_code == 404
+        assert response.status_code == 410
         assert "Ce lien n’est plus valide" in response.text
         assert "Faire le bilan" not in response.text
         assert "no-store" in response["Cache-Control"]
-        assert client.post(address, {"answer": "favourable"}).status_code == 404
+        assert client.post(address, {"answer": "favourable"}).status_code == 410
 
     def test_link_expires_when_request_is_withdrawn(self, review, client):
         url = link()
-        review_requests.withdraw_request(lifecycle=review.page.lifecycle, review=review)
+        withdraw(request=review)
         self.dead(client, url)
 
     def test_new_request_does_not_revive_old_link(self, review):
         url = link()
         status = knowledge_factories.get_guideline_status(review.page)
-        review_requests.withdraw_request(lifecycle=status, review=review)
+        withdraw(request=review)
         asked(status, review.person)
         assert not is_valid(url)
         assert is_valid(link())
@@ -178,20 +177,21 @@ class TestLinkExpiry:
         url = link()
         PersonEmail.objects.filter(person=review.person).update(preferred=False)
         PersonEmail.objects.create(person=review.person, address="neuve@exemple.invalid", preferred=True)
-        review_requests.resend_review_link(lifecycle=review.page.lifecycle, review=review)
+        assert is_valid(url)
+        remind_tomorrow(review)
         assert not is_valid(url)
         assert is_valid(link())
 
-    def test_link_expires_after_deadline(self, review):
-        GuidelineReview.objects.filter(pk=review.pk).update(expires_on=today() - timedelta(days=1))
-        assert not is_valid(link())
-
-    def test_link_is_valid_on_its_last_day(self, review):
-        GuidelineReview.objects.filter(pk=review.pk).update(expires_on=today())
-        assert is_valid(link())
+    def test_each_link_lasts_sixty_days_whatever_is_sent_later(self, review):
+        url = link()
+        remind_tomorrow(review)
+        advance_clock(timedelta(days=59, hours=1))
+        assert is_valid(url)
+        advance_clock(timedelta(days=1))
+        assert (is_valid(url), is_valid(link())) == (False, True)
 
     def test_link_expires_when_review_closes(self, review):
-        review_requests.answer_by_link(review=review, answer="favourable")
+        record_answer(request=review, values={"answer": "favourable"})
         assert is_valid(link())
         reviews.close_review(lifecycle=knowledge_factories.get_guideline_status(review.page))
         assert not is_valid(link())
@@ -210,14 +210,8 @@ class TestLinkExpiry:
         knowledge_factories.publication.withdraw(lifecycle=status, reason="Abandonné")
         assert not is_valid(link())
 
-    def test_link_expires_when_reviewer_is_erased(self, review):
-        url = link()
-        erase_person(person=review.person, user=None)
-        assert not is_valid(url)
-        assert again(review).address == ""
-
     def test_review_that_was_not_requested_by_email_has_no_valid_link(self, review):
-        GuidelineReview.objects.filter(pk=review.pk).update(address="")
+        GuidelineReview.objects.filter(pk=review.pk).update(sent_at=None)
         assert ReviewLink.load(ReviewLink(again(review)).token) is None
 
     def test_link_expires_when_reviewer_leaves(self, review):
@@ -229,44 +223,6 @@ class TestLinkExpiry:
         other = DeclarationLink(review.person).token
         for token in (good[:-2], good + "x", other, "x"):
             self.dead(client, reverse("guideline_review", args=[token]))
-
-
-class TestTheCoordinator:
-    def detail_page(self, client, review):
-        return client.get(reverse("guideline:inspect", args=[review.page.lifecycle.pk])).text
-
-    def post(self, client, lifecycle, slug, **data):
-        return client.post(reverse(f"guideline:{slug}", args=[lifecycle.pk]), data, follow=True)
-
-    def test_resending_next_day_keeps_first_link_valid(self, review, officer_client):
-        first_url = link()
-        officer_client = officer_client
-        status = review.page.lifecycle
-        page = self.post(officer_client, status, "ecrire-relecteur", review=review.pk).text
-        assert "Un e-mail lui a déjà été envoyé aujourd’hui." in page
-        GuidelineReview.objects.filter(pk=review.pk).update(sent_at=factories.now() - timedelta(days=1))
-        self.post(officer_client, status, "ecrire-relecteur", review=review.pk)
-        assert Message.objects.filter(**REQUESTS).count() == 2
-        assert Message.objects.filter(**REQUESTS).order_by("pk").last().subject.startswith("Rappel")
-        for url in (first_url, link()):
-            assert officer_client.get(url).status_code == 200
-        assert "2 e-mails" in self.detail_page(officer_client, review)
-
-    def test_withdrawn_request_is_flagged_and_left_out_of_answer_form(self, review, officer_client):
-        self.post(officer_client, review.page.lifecycle, "retirer-demande", review=review.pk)
-        assert "demande retirée le" in self.detail_page(officer_client, review)
-        page = officer_client.get(reverse("guideline:noter-avis", args=[review.page.lifecycle.pk])).text
-        assert "Rose Relit" not in page
-
-    def test_emailed_request_to_reviewer_without_email_is_rejected(self, site):
-        with pytest.raises(BusinessRuleError, match="n’a pas d’adresse e-mail"):
-            asked(submitted(site), factories.create_person())
-        assert not GuidelineReview.objects.exists()
-
-    def test_review_can_be_requested_without_sending_email(self, site):
-        status = submitted(site)
-        reviews.request_review(lifecycle=status, stage="internal", person=reviewer())
-        assert not Message.objects.filter(**REQUESTS).exists()
 
 
 class TestTheStages:
@@ -300,18 +256,18 @@ class TestMerging:
         asked(review.page.lifecycle, survivor)
         merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=review.person_id, user=None)
         assert client.get(url).status_code == 200
-        survivor.emails.filter(address=review.address).delete()
-        assert client.get(url).status_code == 404
+        survivor.emails.filter(address="relectrice@exemple.invalid").delete()
+        assert client.get(url).status_code == 410
 
     def test_merge_keeps_the_active_request(self, review, client):
         survivor = reviewer("autre@exemple.invalid")
         status = review.page.lifecycle
         other = asked(status, survivor)
-        review_requests.withdraw_request(lifecycle=status, review=other)
+        withdraw(request=other)
         token = ReviewLink(again(review)).token
         merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=review.person_id, user=None)
         remaining = GuidelineReview.objects.get()
-        assert (remaining.withdrawn_on, remaining.address) == (None, "relectrice@exemple.invalid")
+        assert (remaining.pk, remaining.withdrawn_on) == (review.pk, None)
         assert ReviewLink.load(token).target == remaining
 
 

@@ -59,11 +59,12 @@ def test_editor_takes_draft_to_publication_through_admin_views(site, editor_clie
     editor_client.post(action_url(status, "soumettre"))
     today = factories.today().isoformat()
     for stage in ("internal", "external"):
-        data = {"stage": stage, "person": factories.create_person().pk, "on": today}
+        data = {"stage": stage, "person": factories.create_person().pk, "on": today, "due_on": today}
         editor_client.post(action_url(status, "demander-relecture"), data)
         review = status.page.reviews.get(stage=stage)
         editor_client.post(
-            action_url(status, "noter-avis"), {"review": review.pk, "answer": "favourable", "on": today}
+            reverse("requests:note", args=["relecture", review.pk]),
+            {"answer": "favourable", "noted_on": today},
         )
         editor_client.post(action_url(status, "clore-relecture"))
     refused = editor_client.post(action_url(status, "valider"), {"body": "Conseil scientifique", "on": today})

@@ -41,7 +41,7 @@ from cms.site.editorial.models import Crisis
 from cms.site.pages.editing.draft_links import DraftLink
 from cms.site.pages.models import NewsPage, StandardPage
 from knowledge.following.links import ConfirmFollowingLink, UnfollowLink
-from knowledge.guidelines.services.review_links import ReviewLink
+from knowledge.guidelines.request_kinds import ReviewLink
 from knowledge.models import GuidelinePage, GuidelineReview
 from newsletter.issues.models import Newsletter, NewsletterIndexPage
 from observatory.models import ObservatoryPage
@@ -88,7 +88,7 @@ def get_submitted_page():
 
 def get_requested_review():
     """Return the review whose link is valid."""
-    return GuidelineReview.objects.exclude(expires_on=None).get()
+    return GuidelineReview.objects.exclude(sent_at=None).get()
 
 
 def get_change_pk(model):

@@ -33,7 +33,7 @@ from association.privacy.services.erasure import erase_person
 from cms.mail.models import Message, State
 from cms.site.pages.editing.draft_links import DraftLink
 from knowledge.following.links import ConfirmFollowingLink, UnfollowLink
-from knowledge.guidelines.services.review_links import ReviewLink
+from knowledge.guidelines.request_kinds import ReviewLink
 from knowledge.models import GuidelineReview
 from newsletter.audiences.services import links as newsletter_links
 from newsletter.issues.models import Newsletter
@@ -256,9 +256,9 @@ class LinksSurvive(TestCase):
         token, reviewer = self.known["guideline_review"]
         duplicate = create_duplicate(reviewer)
         copy_row_for(get_requested_review(), duplicate)
-        ReviewLink.revoke(GuidelineReview.objects.get(person=reviewer, is_requested_by_email=True))
+        ReviewLink.revoke(GuidelineReview.objects.get(person=reviewer, sent_at__isnull=False))
         merged(reviewer, duplicate)
-        assert self.client.get(reverse("guideline_review", args=[token])).status_code == 404
+        assert self.client.get(reverse("guideline_review", args=[token])).status_code == 410
 
     def test_reclaiming_person_from_another_account_invalidates_links(self):
         """Newsletter links still work: they are tied to an e-mail address that the person keeps."""
@@ -303,7 +303,7 @@ class LinksSurvive(TestCase):
             )
         members.SigningLink.objects.update(email=self.known["sign_texts"][1].emails.get().address)
         unverified_links = {name: link for name, link in get_sent_links().items() if link[1]}
-        assert self.closed(unverified_links) == {"guideline_review"}  # It needs a trusted e-mail address.
+        assert self.closed(unverified_links) == set()
         for person in people:
             PersonEmail.objects.create(person=person, address=f"sure.{person.pk}@exemple.invalid")
         still_open = {

@@ -6,7 +6,6 @@ from collections import defaultdict
 from typing import TYPE_CHECKING, Any
 
 from django.contrib import messages
-from django.db.models import QuerySet
 from django.forms import CheckboxSelectMultiple, Form, MultipleChoiceField
 from django.utils.functional import cached_property
 
@@ -21,29 +20,22 @@ from cms.core.french import format_count, format_list, french_date
 from knowledge.changes.summaries import summarize
 from knowledge.following.recipients import describe_mailing
 from knowledge.guidelines.backoffice import guideline_forms as forms
+from knowledge.guidelines.request_kinds import REVIEW_LINK_LIFETIME
 from knowledge.guidelines.rules import GuidelineAction, State
 from knowledge.guidelines.services import (
     corrections,
     dispatch,
     publication,
-    review_requests,
     reviews,
     states,
     validation_checks,
 )
 from knowledge.guidelines.services.recipients import dispatch_recipients
-from knowledge.guidelines.services.review_links import REVIEW_LINK_LIFETIME, STAGE_BY_STATE
-from knowledge.models import GuidelineDispatch, GuidelineReview
+from knowledge.models import GuidelineDispatch
 
 if TYPE_CHECKING:
     from association.people.models import Person
     from knowledge.guidelines.models.versions import GuidelineLifecycle
-
-
-def get_pending_reviews(lifecycle: GuidelineLifecycle) -> QuerySet[GuidelineReview]:
-    """Return the unanswered review requests for the version in preparation, except withdrawn ones."""
-    rows = lifecycle.page.reviews.filter(version=lifecycle.next_number, answered_on=None, withdrawn_on=None)
-    return rows.select_related("person")
 
 
 class GuidelineTransition(TransitionView):
@@ -121,62 +113,7 @@ class RequestReviewView(GuidelineTransition):
         "Le relecteur est enregistré pour cette version.",
         "Si vous lui envoyez un e-mail, il reçoit un lien personnel pour lire le texte et répondre "
         f"sans compte. Ce lien est valable jusqu’à la fin de la relecture, {REVIEW_LINK_LIFETIME.days} "
-        "jours au plus.",
-    ]
-
-
-class PendingReviewTransition(GuidelineTransition):
-    """Base view for an action on a pending review request, which the user selects in the form."""
-
-    permission_required = "submit"
-    guard = staticmethod(states.check_in_preparation)
-
-    def get_form(self, form_class=None):
-        form = super().get_form(form_class)
-        form.fields["review"].queryset = get_pending_reviews(self.object)
-        return form
-
-
-class RecordReviewAnswerView(PendingReviewTransition):
-    slug = "noter-avis"
-    label = "Enregistrer l’avis d’un relecteur"
-    icon = "edit"
-    form_class = forms.ReviewAnswerForm
-    service = staticmethod(reviews.record_review_answer)
-    success_message = "l’avis est enregistré."
-    consequences = ["Le nom du relecteur, la date et l’avis seront affichés avec la version publiée."]
-
-
-class ResendReviewRequestView(PendingReviewTransition):
-    slug = "ecrire-relecteur"
-    label = "Relancer un relecteur"
-    icon = "mail"
-    form_class = forms.PendingReviewForm
-    service = staticmethod(review_requests.resend_review_link)
-    success_message = "l’e-mail est en cours d’envoi."
-    guard = staticmethod(states.check_review_in_progress)
-    consequences = [
-        "Le relecteur reçoit un nouvel e-mail, avec son lien, valable de nouveau "
-        f"{REVIEW_LINK_LIFETIME.days} jours.",
-        "Une même personne reçoit au plus un e-mail par jour.",
-    ]
-
-    def get_form(self, form_class=None):
-        form = super().get_form(form_class)
-        requests = form.fields["review"].queryset
-        form.fields["review"].queryset = requests.filter(stage=STAGE_BY_STATE[self.object.state])
-        return form
-
-
-class WithdrawRequestView(PendingReviewTransition):
-    slug = "retirer-demande"
-    label = "Retirer une demande de relecture"
-    icon = "cross"
-    form_class = forms.PendingReviewForm
-    service = staticmethod(review_requests.withdraw_request)
-    success_message = "la demande est retirée."
-    consequences = [
-        "Le lien de ce relecteur sera désactivé. Aucun e-mail n’est envoyé : pensez à le prévenir."
+        "jours au plus. Un rappel part trois jours avant la date limite.",
     ]
 
 
@@ -443,9 +380,6 @@ GUIDELINE_ACTION_VIEWS = (
     ValidateGuidelineView,
     PublishGuidelineView,
     RequestReviewView,
-    RecordReviewAnswerView,
-    ResendReviewRequestView,
-    WithdrawRequestView,
     SendBackView,
     CorrectGuidelineView,
     ReviseGuidelineView,

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.timezone import localdate
 from wagtail.admin.widgets.button import Button, HeaderButton
@@ -22,6 +21,8 @@ from cms.backoffice.views.inspection import (
 )
 from cms.core.dated import today
 from cms.core.french import format_count, french_date
+from cms.requests.backoffice.section import RequestsSection
+from cms.requests.kinds import get_kind
 from cms.site.pages.editing.placeholders import UNFILLED_PLACEHOLDER_PATTERN
 from knowledge.following.recipients import get_recipients
 from knowledge.guidelines.backoffice.guideline_actions import (
@@ -30,35 +31,15 @@ from knowledge.guidelines.backoffice.guideline_actions import (
     ReviseGuidelineView,
 )
 from knowledge.guidelines.services import practices, validation_checks
+from knowledge.models import GuidelineReview
 
 if TYPE_CHECKING:
     from knowledge.guidelines.models.versions import GuidelineLifecycle
-    from knowledge.models import GuidelineReview
 
 
 def public_status_label(lifecycle: GuidelineLifecycle) -> str:
     public_status = lifecycle.public_status_on(today())
     return public_status.label if public_status else "Jamais publié"
-
-
-def describe_review_emails(review: GuidelineReview) -> str:
-    """Describe the e-mails sent to a reviewer and when the review link expires."""
-    if not review.sent_at:
-        is_queued = review.is_requested_by_email and not review.answered_on and not review.withdrawn_on
-        return "à l’ouverture de la relecture" if is_queued else ""
-    description = f"le {french_date(timezone.localdate(review.sent_at))}"
-    if review.emails_sent > 1:
-        description = f"{review.emails_sent} e-mails, le dernier {description}"
-    if review.address and review.expires_on and not review.answered_on:
-        description += f", lien jusqu’au {french_date(review.expires_on)}"
-    return description
-
-
-def describe_review_outcome(review: GuidelineReview) -> str:
-    if review.answered_on:
-        suffix = ", par le lien" if review.answered_online else ""
-        return french_date(review.answered_on) + suffix
-    return f"demande retirée le {french_date(review.withdrawn_on)}" if review.withdrawn_on else "en attente"
 
 
 def pair_revision_and_correction(actions: list[ActionButton]) -> list[ActionButton]:
@@ -161,6 +142,7 @@ class GuidelineInspectView(RecordInspectView):
             self.get_authors_section(),
             self.get_reviews_section(),
             self.get_versions_section(),
+            self.get_past_reviews_section(),
             self.get_revisions_section(),
             self.get_feedback_section(),
         ]
@@ -219,23 +201,28 @@ class GuidelineInspectView(RecordInspectView):
             "Auteurs", ["Personne", "Fonction affichée", "Déclaration d’intérêts"], rows, "Aucun auteur."
         )
 
-    def get_reviews_section(self) -> TableSection:
+    def get_reviews_section(self) -> RequestsSection | FieldsSection:
+        kind = get_kind(GuidelineReview)
+        heading = f"Relectures de la version {self.object.next_number}"
+        if not kind.get_rows(self.object).exists():
+            return FieldsSection(heading)
+        return RequestsSection(kind, self.object, self.request.user, heading)
+
+    def get_past_reviews_section(self) -> TableSection:
+        reviews = self.object.page.reviews.filter(version__lt=self.object.next_number, withdrawn_on=None)
         rows = [
             [
                 str(row.version),
                 row.get_stage_display(),
                 link_to_record(row.person),
-                french_date(row.asked_on),
-                describe_review_emails(row),
-                describe_review_outcome(row),
+                french_date(row.answered_on) if row.answered_on else "Sans réponse",
                 row.get_answer_display(),
                 row.comment,
             ]
-            for row in self.object.page.reviews.select_related("person").order_by("-version", "stage", "pk")
+            for row in reviews.select_related("person").order_by("-version", "stage", "pk")
         ]
-        headings = ["Version", "Relecture", "Relecteur", "Demandée le", "E-mail", "Reçue le", "Avis"]
-        headings.append("Remarques")
-        return TableSection("Relectures", headings, rows, "Aucune relecture demandée.")
+        headings = ["Version", "Relecture", "Relecteur", "Reçue le", "Avis", "Remarques"]
+        return TableSection("Relectures passées", headings, rows, "Aucune relecture.", tab="Versions")
 
     def get_versions_section(self) -> TableSection:
         page = self.object.page

@@ -8,7 +8,8 @@ from cms.core.dated import today
 from knowledge.changes.models import MAX_SUMMARY_LENGTH
 from knowledge.guidelines.backoffice.choosers import author_chooser
 from knowledge.guidelines.models.reviews import Stage
-from knowledge.models import GuidelineReview, GuidelineRevision
+from knowledge.guidelines.services.reviews import get_default_deadline
+from knowledge.models import GuidelineRevision
 
 SENTENCE_REQUIRED = "Dites aux lecteurs, en une phrase, ce qui change."
 
@@ -84,31 +85,17 @@ class RequestReviewForm(forms.Form):
         Person.objects.all(), label="Relecteur", widget=author_chooser.widget_class
     )
     on = DatePickerField("Demandée le", initial=today)
+    due_on = DatePickerField(
+        "Date limite",
+        initial=get_default_deadline,
+        help_text="Si cette relecture s’ouvre plus tard, la date est repoussée pour laisser deux semaines.",
+    )
     is_requested_by_email = forms.BooleanField(
         label="Lui envoyer un e-mail",
         required=False,
         initial=True,
         help_text="L’e-mail est envoyé au début de cette relecture, avec un lien pour lire le texte et "
         "répondre.",
-    )
-
-
-class PendingReviewForm(forms.Form):
-    """A form that selects a pending review request. The view sets the queryset."""
-
-    review = forms.ModelChoiceField(
-        GuidelineReview.objects.none(), label="Relecteur", empty_label="Choisissez"
-    )
-
-
-class ReviewAnswerForm(PendingReviewForm):
-    answer = forms.ChoiceField(label="Avis", choices=GuidelineReview.Answer.choices)
-    on = DatePickerField("Reçu le", initial=today)
-    comment = forms.CharField(
-        label="Remarques",
-        required=False,
-        widget=forms.Textarea(attrs={"rows": 4}),
-        help_text="Pour l’équipe et les auteurs : elles ne sont pas publiées.",
     )
 
 

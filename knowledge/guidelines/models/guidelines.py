@@ -278,7 +278,7 @@ class GuidelinePage(ChangesPageMixin, ThemedPage):
     def answered_reviews(self, stage: str) -> QuerySet[GuidelineReview]:
         """Return the answered reviews of the version in preparation, for one review stage."""
         rows = self.reviews.filter(version=self.lifecycle.next_number, stage=stage)
-        return rows.exclude(answered_on=None)
+        return rows.exclude(answered_at=None)
 
     @property
     def search_date(self) -> date | None:

@@ -5,6 +5,8 @@ from django.db import models
 from wagtail.models import AbstractGroupApprovalTask, Page
 
 from association.people.models import Person
+from cms.requests.models import DatedRequest
+from knowledge.guidelines.rules import State
 
 
 class Stage(models.TextChoices):
@@ -12,7 +14,13 @@ class Stage(models.TextChoices):
     EXTERNAL = "external", "Relecture externe"
 
 
-class GuidelineReview(models.Model):
+STAGE_BY_STATE: dict[str, Stage] = {
+    State.INTERNAL_REVIEW: Stage.INTERNAL,
+    State.EXTERNAL_REVIEW: Stage.EXTERNAL,
+}
+
+
+class GuidelineReview(DatedRequest):
     """A request to one person to review a version of a guideline, with their answer."""
 
     class Answer(models.TextChoices):
@@ -28,19 +36,8 @@ class GuidelineReview(models.Model):
     person = models.ForeignKey(
         Person, models.PROTECT, related_name="guidelines_reviewed", verbose_name="relecteur"
     )
-    asked_on = models.DateField("demandée le")
-    answered_on = models.DateField("reçue le", null=True, blank=True)
     answer = models.CharField("avis", max_length=12, choices=Answer, blank=True)
     comment = models.TextField("remarques", blank=True, help_text="Pour l’équipe et les auteurs.")
-    withdrawn_on = models.DateField("demande retirée le", null=True, blank=True)
-
-    #: If true, the reviewer is e-mailed a link to read the draft and answer when the review stage starts.
-    is_requested_by_email = models.BooleanField("demandée par e-mail", default=False)
-    address = models.EmailField("envoyée à l’adresse", blank=True)
-    emails_sent = models.PositiveSmallIntegerField("e-mails envoyés", default=0)
-    sent_at = models.DateTimeField("dernier e-mail le", null=True, blank=True)
-    expires_on = models.DateField("lien valable jusqu’au", null=True, blank=True)
-    answered_online = models.BooleanField("répondu par le lien", default=False)
 
     class Meta:
         verbose_name = "relecture d’un référentiel"
@@ -52,17 +49,23 @@ class GuidelineReview(models.Model):
                 fields=["page", "version", "stage", "person"], name="guideline_review_once"
             ),
             models.CheckConstraint(
-                condition=models.Q(answered_on=None) | models.Q(answered_on__gte=models.F("asked_on")),
-                name="guideline_review_answered_after_asked",
-            ),
-            models.CheckConstraint(
-                condition=models.Q(answered_on=None) | models.Q(withdrawn_on=None),
+                condition=models.Q(answered_at=None) | models.Q(withdrawn_on=None),
                 name="guideline_review_answered_or_withdrawn",
             ),
         ]
 
     def __str__(self) -> str:
         return f"{self.person}, {self.get_stage_display().lower()}"
+
+    @property
+    def is_stage_open(self) -> bool:
+        """Whether the guideline is at the stage of this review, whatever its version."""
+        lifecycle = self.page.lifecycle
+        return (
+            STAGE_BY_STATE.get(lifecycle.state) == self.stage
+            and lifecycle.reviews_closed_on is None
+            and lifecycle.submitted_revision_id is not None
+        )
 
 
 class GuidelineReviewTask(AbstractGroupApprovalTask):

@@ -2,27 +2,25 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from django.contrib.auth.models import Group
 from django.contrib.contenttypes.models import ContentType
 from django.db import transaction
+from django.db.models import Q
 from wagtail.models import TaskState, Workflow, WorkflowState, WorkflowTask
 
 from cms.backoffice.roles import Role
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from knowledge.guidelines.models.reviews import Stage
+from cms.requests.kinds import get_kind
+from cms.requests.sending import send_soon
+from cms.requests.services import ask_again
+from knowledge.guidelines.models.reviews import STAGE_BY_STATE, Stage
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import GuidelineAction, State
-from knowledge.guidelines.services.review_links import (
-    STAGE_BY_STATE,
-    is_review_open,
-    send_pending_review_links,
-    send_review_link,
-)
 from knowledge.guidelines.services.states import (
     apply_guideline_action,
     check_in_preparation,
@@ -40,6 +38,9 @@ if TYPE_CHECKING:
 
 #: The roles that can approve a review task in Wagtail's own workflow screens.
 APPROVER_ROLES = (Role.EDITOR_IN_CHIEF, Role.NETWORK_ADMINISTRATOR)
+DEFAULT_REVIEW_TIME = timedelta(weeks=3)
+#: When a stage opens, its reviewers have at least this long, whatever deadline was planned.
+MIN_REVIEW_TIME = timedelta(weeks=2)
 
 
 def get_or_create_review_workflow() -> Workflow:
@@ -72,8 +73,23 @@ def submit(*, lifecycle: GuidelineLifecycle, user: User | None = None) -> Guidel
     lifecycle.submitted_revision_id = page.latest_revision_id
     apply_guideline_action(lifecycle, GuidelineAction.SUBMIT, user=user)
     get_or_create_review_workflow().start(page, user)
-    send_pending_review_links(lifecycle)
+    _email_reviewers_of_stage(lifecycle, user)
     return lifecycle
+
+
+def _email_reviewers_of_stage(lifecycle: GuidelineLifecycle, user: User | None) -> None:
+    """Write to the silent reviewers of the stage that has just opened, unless asked without e-mail."""
+    kind = get_kind(GuidelineReview)
+    awaited = kind.get_rows(lifecycle).filter(kind.get_awaited_filter())
+    reviews = awaited.filter(stage=STAGE_BY_STATE[lifecycle.state]).exclude(sent_at=None, next_email_on=None)
+    if reviews:
+        earliest = today() + MIN_REVIEW_TIME
+        reviews.filter(Q(due_on=None) | Q(due_on__lt=earliest)).update(due_on=earliest)
+        ask_again(kind=kind, campaign=lifecycle, requests=reviews, user=user)
+
+
+def get_default_deadline() -> date:
+    return today() + DEFAULT_REVIEW_TIME
 
 
 @transaction.atomic
@@ -83,22 +99,25 @@ def request_review(
     stage: str,
     person: Person,
     on: date | None = None,
+    due_on: date | None = None,
     is_requested_by_email: bool = False,
     user: User | None = None,
 ) -> GuidelineReview:
     """Record that a person was asked to review the version in preparation.
 
     Args:
+        due_on: The deadline, by default in three weeks.
         is_requested_by_email: Whether to e-mail them the review link, immediately if the stage is open or
             else when it starts.
 
     Raises:
         BusinessRuleError: No version is being written or reviewed, an author is chosen as an external
-            reviewer, the person has already been asked, or `is_requested_by_email` is set and they have no
-            e-mail address.
+            reviewer, the person has left or has already been asked, or `is_requested_by_email` is set and
+            they have no e-mail address or the deadline has passed.
     """
     lifecycle = lock_guideline(lifecycle)
     check_in_preparation(lifecycle)
+    person.check_not_departed()
     if stage == Stage.EXTERNAL:
         content = get_latest_contents([lifecycle])[lifecycle.pk]
         if person.pk in get_author_ids(content):
@@ -107,63 +126,24 @@ def request_review(
         raise BusinessRuleError(
             f"{person} n’a pas d’adresse e-mail : ajoutez-en une, ou décochez « Lui envoyer un e-mail »."
         )
-    on = on or today()
-    defaults = {"asked_on": on, "is_requested_by_email": is_requested_by_email}
-    review, created = GuidelineReview.objects.get_or_create(
-        page=lifecycle.page, version=lifecycle.next_number, stage=stage, person=person, defaults=defaults
+    due_on = due_on or get_default_deadline()
+    if is_requested_by_email and due_on < today():
+        raise BusinessRuleError("La date limite est déjà passée.")
+    review, created = lifecycle.page.reviews.get_or_create(
+        version=lifecycle.next_number, stage=stage, person=person
     )
-    if not created:
-        if review.withdrawn_on is None:
-            raise BusinessRuleError(f"Cette relecture est déjà demandée à {person}.")
-        review.asked_on = on
-        review.is_requested_by_email = is_requested_by_email
-        review.withdrawn_on = None
-        review.save()
+    if not created and review.withdrawn_on is None:
+        raise BusinessRuleError(f"Cette relecture est déjà demandée à {person}.")
+    review.asked_on = on or today()
+    review.due_on = due_on
+    review.withdrawn_on = None
+    review.sent_at = None
+    review.next_email_on = today() if is_requested_by_email else None
+    review.save()
     audit.record(
         lifecycle, "knowledge.ask_review", user=user, data={"person": person.pk, "review": review.pk}
     )
-    if is_requested_by_email and is_review_open(lifecycle, review):
-        send_review_link(review, lifecycle)
-    return review
-
-
-@transaction.atomic
-def record_review_answer(
-    *,
-    lifecycle: GuidelineLifecycle,
-    review: GuidelineReview,
-    answer: str,
-    comment: str = "",
-    on: date | None = None,
-    user: User | None = None,
-) -> GuidelineReview:
-    """Record a reviewer's answer.
-
-    Raises:
-        BusinessRuleError: The request is for another version, is already answered or was withdrawn, or `on`
-            is before the request date or in the future.
-    """
-    lifecycle = lock_guideline(lifecycle)
-    on = on or today()
-    check_in_preparation(lifecycle)
-    locked = lifecycle.page.reviews.select_for_update(of=("self",)).filter(pk=review.pk).first()
-    if locked is None or locked.version != lifecycle.next_number:
-        raise BusinessRuleError("Cette relecture n’est pas celle de la version en préparation.")
-    review = locked
-    if review.answered_on:
-        raise BusinessRuleError("Cette réponse est déjà enregistrée.")
-    if review.withdrawn_on:
-        raise BusinessRuleError("Cette demande de relecture a été retirée.")
-    if on < review.asked_on or on > today():
-        raise BusinessRuleError(
-            "La date de la réponse doit être comprise entre la date de la demande et aujourd’hui."
-        )
-    review.answer = answer
-    review.comment = comment.strip()
-    review.answered_on = on
-    review.save()
-    data = {"person": review.person_id, "review": review.pk}
-    audit.record(lifecycle, "knowledge.answer_review", user=user, data=data)
+    send_soon(get_kind(GuidelineReview), lifecycle)
     return review
 
 
@@ -212,7 +192,7 @@ def handle_review_approved(
     lifecycle = lock_guideline(GuidelineLifecycle.objects.get(page=page))
     if stage == Stage.INTERNAL:
         apply_guideline_action(lifecycle, GuidelineAction.PASS, user=user)
-        send_pending_review_links(lifecycle)
+        _email_reviewers_of_stage(lifecycle, user)
         return lifecycle
     lifecycle.reviews_closed_on = today()
     lifecycle.save()

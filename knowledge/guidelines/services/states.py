@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import GuidelineAction, State, next_state
 
@@ -29,8 +30,7 @@ AUDIT_ACTIONS = {
 
 def lock_guideline(lifecycle: GuidelineLifecycle) -> GuidelineLifecycle:
     """Reload a guideline with its page and current version, locking its row until the transaction ends."""
-    rows = GuidelineLifecycle.objects.select_for_update(of=("self",))
-    return rows.select_related("page", "current_version").get(pk=lifecycle.pk)
+    return lock_record(lifecycle, GuidelineLifecycle.objects.select_related("page", "current_version"))
 
 
 def check_action_allowed(lifecycle: GuidelineLifecycle, action: GuidelineAction) -> State:

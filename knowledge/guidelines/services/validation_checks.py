@@ -146,7 +146,7 @@ def get_blockers_by_guideline(
     authors = get_authors_with_status(contents.values(), on)
     answered = defaultdict(set)
     rows = GuidelineReview.objects.filter(page__in=[guideline.page_id for guideline in in_preparation])
-    for page, version, stage in rows.exclude(answered_on=None).values_list("page", "version", "stage"):
+    for page, version, stage in rows.exclude(answered_at=None).values_list("page", "version", "stage"):
         answered[page, version].add(stage)
     blockers: dict[int, list[str]] = {lifecycle.pk: [] for lifecycle in lifecycles}
     for guideline in in_preparation:

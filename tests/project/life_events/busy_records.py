@@ -338,11 +338,7 @@ def give_guideline(cast, site):
         version=1,
         stage="internal",
         asked_on=today(),
-        is_requested_by_email=True,
-        address=ADDRESS,
-        emails_sent=1,
         sent_at=factories.now(),
-        expires_on=days_from_today(30),
     )
 
 

@@ -72,8 +72,7 @@ def create_requested_review():
     )
     page.reviews.create(
         version=1, stage="external", person=factories.create_person(email="canari.relit@exemple.invalid"),
-        asked_on=date(2026, 1, 5), is_requested_by_email=True, address="canari.relit@exemple.invalid",
-        emails_sent=1, sent_at=factories.now(), expires_on=date(2099, 1, 1),
+        asked_on=date(2026, 1, 5), sent_at=factories.now(),
     )  # fmt: skip
 
 

@@ -49,7 +49,8 @@ def write_guideline(drill: Drill) -> None:
     for stage in ("internal", "external"):
         reviewer = choose(drill, get_representatives().filter(to_confirm=""), "reviewer")
         editor.submit(url("guideline:demander-relecture", guideline), {"stage": stage, "person": reviewer})
-        editor.submit(url("guideline:noter-avis", guideline), {"answer": "favourable"})
+        review = guideline.page.reviews.get(stage=stage)
+        editor.submit(url("requests:note", "relecture", review), {"answer": "favourable"})
         editor.submit(url("guideline:clore-relecture", guideline))
     editor.submit(url("guideline:valider", guideline))
     with watching(drill, "/referentiels/"):

@@ -4,19 +4,17 @@ import pytest
 from wagtail.models import WorkflowState
 
 from cms.core.errors import BusinessRuleError
+from cms.requests.kinds import get_kind
+from cms.requests.sending import send_due_emails
+from cms.requests.services import record_answer, remind, withdraw
 from knowledge.guidelines.rules import GuidelineAction
-from knowledge.guidelines.services import review_requests, reviews
-from knowledge.guidelines.services.review_links import (
-    is_review_open,
-    send_pending_review_links,
-    send_review_link,
-)
+from knowledge.guidelines.services import reviews
 from knowledge.guidelines.services.states import apply_guideline_action
 from knowledge.models import GuidelineLifecycle, GuidelineReview
 from tests import factories
 from tests.association.row_factories import days_from_today
 from tests.effects import record_effects
-from tests.knowledge.factories import create_review, get_guideline_status, set_state
+from tests.knowledge.factories import create_review, set_state
 
 REQUEST = "knowledge.review_request"
 
@@ -49,7 +47,7 @@ def test_each_approval_opens_the_next_step_and_writes_to_its_reviewers(draft):
             reviews.handle_review_approved(page=draft.page, stage=stage)
     draft.refresh_from_db()
     assert (draft.state, draft.reviews_closed_on) == ("external_review", factories.today())
-    assert effects.actions == ["knowledge.pass_review", "knowledge.close_reviews"]
+    assert effects.actions == ["knowledge.pass_review", "requests.ask", "knowledge.close_reviews"]
     assert effects.emails == [(REQUEST, "dehors@chu.invalid")]
     with pytest.raises(BusinessRuleError, match="Aucune relecture"):
         reviews.close_review(lifecycle=draft)
@@ -69,13 +67,13 @@ def test_review_is_asked_again_only_after_a_withdrawal(draft):
         return reviews.request_review(lifecycle=draft, stage="internal", person=author)
 
     author = draft.page.get_latest_revision_as_object().authors.get().person
-    review = ask()
+    with record_effects() as effects:
+        review = ask()
+    assert (effects.actions, effects.emails) == (["knowledge.ask_review"], [])
+    assert GuidelineReview.objects.get().due_on == days_from_today(21)
     with pytest.raises(BusinessRuleError, match="déjà demandée"):
         ask()
-    with record_effects() as effects:
-        review_requests.withdraw_request(lifecycle=draft, review=review)
-    assert GuidelineReview.objects.get().withdrawn_on == factories.today()
-    assert (effects.actions, effects.emails) == (["knowledge.withdraw_review_request"], [])
+    withdraw(request=review)
     ask()
     assert GuidelineReview.objects.get().withdrawn_on is None
     set_state(draft, "validated")
@@ -83,73 +81,43 @@ def test_review_is_asked_again_only_after_a_withdrawal(draft):
         ask()
 
 
-def test_answer_is_recorded_once_between_its_request_and_today(draft):
-    def answer(review, **values):
-        reviews.record_review_answer(lifecycle=draft, review=review, answer="remarks", **values)
-
-    old = create_review(draft, "a", version=9)
-    withdrawn = create_review(draft, "b", withdrawn_on=factories.today())
-    review = create_review(draft, "c")
-    for refused, values, message in [
-        (old, {}, "n’est pas celle"),
-        (GuidelineReview(pk=review.pk + 1), {}, "n’est pas celle"),
-        (withdrawn, {}, "retirée"),
-        (review, {"on": days_from_today(-1)}, "comprise entre"),
-        (review, {"on": days_from_today(1)}, "comprise entre"),
-    ]:
-        with pytest.raises(BusinessRuleError, match=message):
-            answer(refused, **values)
-    with record_effects() as effects:
-        answer(review, comment=" Page 3 ")
-    assert GuidelineReview.objects.get(answered_on=factories.today()).comment == "Page 3"
-    assert (effects.actions, effects.emails) == (["knowledge.answer_review"], [])
-    with pytest.raises(BusinessRuleError, match="déjà enregistrée"):
-        answer(review)
-    for settled in (old, withdrawn, review):
-        with pytest.raises(BusinessRuleError, match="plus en attente"):
-            review_requests.withdraw_request(lifecycle=draft, review=settled)
+def test_answer_is_for_the_version_in_preparation_and_follows_its_request(draft):
+    values = {"answer": "remarks", "comment": "Page 3"}
+    with pytest.raises(BusinessRuleError, match="plus attendue"):
+        record_answer(request=create_review(draft, "a", version=9), values=values)
+    review = create_review(draft, "b")
+    with pytest.raises(BusinessRuleError, match="précéder"):
+        record_answer(request=review, values=values, on=days_from_today(-1))
+    record_answer(request=review, values=values)
+    assert GuidelineReview.objects.get(answered_at__isnull=False).comment == "Page 3"
 
 
-def test_link_goes_only_to_the_pending_reviewers_of_the_stage_who_were_asked_by_email(draft):
-    set_state(draft, "internal_review")
-    review = create_review(draft, "rose")
-    create_review(draft, "oral", is_requested_by_email=False)
-    create_review(draft, "fait", answered_on=factories.today(), answer="favourable")
+def test_stage_that_opens_writes_to_its_silent_reviewers_who_were_asked_by_email(draft):
+    late = create_review(draft, "rose", due_on=days_from_today(-1))
+    distant = create_review(draft, "relu", due_on=days_from_today(40), sent_at=factories.now())
+    create_review(draft, "dehors", stage="external")
+    create_review(draft, "oral", next_email_on=None)
+    create_review(draft, "fait", answered_at=factories.now(), answer="favourable")
     create_review(draft, "retire", withdrawn_on=factories.today())
     create_review(draft, "ancien", version=9)
-    unreachable = create_review(draft, None)
+    create_review(draft, None)
     with record_effects() as effects:
-        send_pending_review_links(draft)
-    assert effects.emails == [(REQUEST, "rose@chu.invalid")]
+        send_due_emails()
+        with pytest.raises(BusinessRuleError, match="Personne"):
+            remind(kind=get_kind(GuidelineReview), campaign=draft)
+    assert effects.emails == []
+    with record_effects() as effects:
+        reviews.submit(lifecycle=draft)
+        send_due_emails()
+    assert sorted(effects.emails) == [(REQUEST, "relu@chu.invalid"), (REQUEST, "rose@chu.invalid")]
+    deadlines = dict(GuidelineReview.objects.values_list("pk", "due_on"))
+    assert (deadlines[late.pk], deadlines[distant.pk]) == (days_from_today(14), days_from_today(40))
+
+
+def test_review_by_email_needs_an_address_and_a_deadline_to_come(draft):
+    values = {"lifecycle": draft, "stage": "internal", "is_requested_by_email": True}
     with pytest.raises(BusinessRuleError, match="pas d’adresse"):
-        send_review_link(unreachable, draft)
-    draft.reviews_closed_on = factories.today()
-    assert not is_review_open(draft, review)
-
-
-def test_link_is_sent_again_another_day_and_says_it_is_a_reminder(draft):
-    def resend(review):
-        return review_requests.resend_review_link(lifecycle=draft, review=review)
-
-    set_state(draft, "internal_review")
-    with pytest.raises(BusinessRuleError, match="pas commencé"):
-        resend(create_review(draft, "dehors", stage="external"))
-    review = create_review(draft, "rose")
-    with record_effects() as effects:
-        resend(review)
-        with pytest.raises(BusinessRuleError, match="aujourd’hui"):
-            resend(review)
-        GuidelineReview.objects.update(sent_at=factories.now().replace(year=2020, day=1))
-        resend(review)
-    assert effects.actions == ["knowledge.write_to_reviewer"] * 2
-    assert [message.subject.startswith("Rappel") for message in effects.messages] == [False, True]
-
-
-def test_answer_by_link_is_marked_as_such(draft):
-    set_state(draft, "internal_review")
-    create_review(draft, "autre")
-    review = send_review_link(create_review(draft, "rose"), get_guideline_status(draft.page))
-    with record_effects() as effects:
-        review_requests.answer_by_link(review=review, answer="favourable")
-    assert GuidelineReview.objects.get(answered_online=True) == review
-    assert effects.actions == ["knowledge.answer_review", "knowledge.answer_by_link"]
+        reviews.request_review(**values, person=factories.create_person())
+    person = factories.create_person(email="rose@chu.invalid")
+    with pytest.raises(BusinessRuleError, match="passée"):
+        reviews.request_review(**values, person=person, due_on=days_from_today(-1))

@@ -41,7 +41,7 @@ def test_blockers_follow_the_steps_that_remain(draft):
         set_state(draft, state, **fields)
         return validation_checks.get_blockers_by_guideline([draft])[draft.pk]
 
-    create_review(draft, "a", answered_on=factories.today(), answer="favourable")
+    create_review(draft, "a", answered_at=factories.now(), answer="favourable")
     create_review(draft, "b", stage="external")
     unanswered, last = get_blockers("drafting")
     assert (unanswered.startswith("Relecture externe"), "pas encore soumis" in last) == (True, True)
