@@ -36,5 +36,5 @@ audit.register(
         "care.merge_trial": "Doublon réuni à cet essai",
         "care.match_site": "Établissement d’un centre choisi",
     },
-    fields={"session": "séance", "sites": "centres", "twin": "doublon"},
+    fields={"session": "séance", "sites": "centres", "twin": "doublon", "sent_to": "lien envoyé à"},
 )

@@ -150,7 +150,7 @@ def pending_needs_panel(user: User) -> dashboard.DashboardPanel:
 @dashboard.register(permission="care.manage_validationbatch")
 def authority_validation_panel(user: User) -> dashboard.DashboardPanel:
     """Show the undecided validation batch or, if there is none, the changes to submit in the next one."""
-    if batch := ValidationBatch.objects.filter(decided_on=None).first():
+    if batch := ValidationBatch.objects.filter(answered_at=None).first():
         title = "Validation attendue de l’autorité" if batch.sent_on else "Validation à demander à l’autorité"
         return dashboard.DashboardPanel(
             title, 1, batch.get_backoffice_url(), [(str(batch), batch.get_backoffice_url())]

@@ -196,10 +196,10 @@ declare_table(
     erasure=Erasure.KEEP,
     reason="Le nom du signataire de la validation est conservé : il prouve l’autorisation de publier "
     "donnée par l’autorité de tutelle.",
-    account=("created_by", "recorded_by"),
-    address=("sent_to",),
+    account=("created_by", "noted_by"),
+    address=("address",),
     texts=("signatory",),
-    export_columns={"Demande du": "created_on", "Réponse du": "decided_on", "Signée par": "signatory"},
+    export_columns={"Demande du": "asked_on", "Réponse du": "answered_at", "Signée par": "signatory"},
 )
 declare_table(
     "care.ErrorReport",

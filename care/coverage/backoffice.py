@@ -143,7 +143,7 @@ class SendNeedsView(ActionView):
         return documents.open_needs().count()
 
     def get_initial(self):
-        return {"to": ValidationBatch.objects.exclude(sent_to="").values_list("sent_to", flat=True).first()}
+        return {"to": ValidationBatch.objects.exclude(address="").values_list("address", flat=True).first()}
 
     def get_consequences(self):
         if not self.count:

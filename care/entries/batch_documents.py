@@ -23,7 +23,7 @@ def get_batch_lines(batch: ValidationBatch) -> list[Change]:
     """List the lines of a batch by facility. Until it is answered, each may have a French `warning`."""
     lines = batch.lines.select_related("entry__organisation")
     lines = list(lines.order_by("entry__organisation__search_text", "entry__title", "entry", "pk"))
-    if not batch.decided_on:
+    if not batch.answered_on:
         on_hold = set(batch.lines.filter(get_closed_facility_condition()).values_list("pk", flat=True))
         for line in lines:
             if line.pk in on_hold:
@@ -43,14 +43,14 @@ def format_totals(count: int, refused: int) -> str:
 
 def format_summary(batch: ValidationBatch, lines: list[Change]) -> str:
     """Describe a batch in French: its totals and, once it is answered, the date and the signatory."""
-    if not batch.decided_on:
+    if not batch.answered_on:
         return f"{format_count(len(lines), 'ligne')} en attente de validation."
     totals_text = format_totals(len(lines), sum(bool(line.reason) for line in lines))
-    return f"{totals_text}. Réponse du {french_date(batch.decided_on)}, signée par {batch.signatory}."
+    return f"{totals_text}. Réponse du {french_date(batch.answered_on)}, signée par {batch.signatory}."
 
 
 def get_table_rows(batch: ValidationBatch, lines: list[Change]) -> list[list[str]]:
-    default_decision = "Acceptée" if batch.decided_on else ""
+    default_decision = "Acceptée" if batch.answered_on else ""
     rows = []
     for line in lines:
         entry = f"{line.entry}. {line.warning}" if line.warning else str(line.entry)
@@ -62,7 +62,7 @@ def get_table_rows(batch: ValidationBatch, lines: list[Change]) -> list[list[str
 def make_download_response(batch: ValidationBatch, file_format: str) -> HttpResponseBase:
     """Return a response that downloads the batch in one of FILE_FORMATS."""
     lines = get_batch_lines(batch)
-    name = f"Offre de soins, lot du {batch.created_on:%Y-%m-%d}"
+    name = f"Offre de soins, lot du {batch.asked_on:%Y-%m-%d}"
     rows = get_table_rows(batch, lines)
     summary_text = format_summary(batch, lines)
     if file_format == "xlsx":

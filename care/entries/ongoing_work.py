@@ -8,4 +8,4 @@ from cms.backoffice import module_effects
 
 @module_effects.register("Validations demandées à l’autorité, qui ne pourra plus répondre")
 def get_sent_batches() -> QuerySet[ValidationBatch]:
-    return ValidationBatch.objects.filter(sent_on__isnull=False, decided_on=None)
+    return ValidationBatch.objects.filter(sent_at__isnull=False, answered_at=None)

@@ -10,14 +10,14 @@ from django.views.generic import TemplateView
 
 from care.entries import batch_documents
 from care.entries.forms import ChangeReviewForm
+from care.entries.request_kinds import ValidationLink
 from care.entries.services import batches
-from care.entries.services.batches import ValidationLink
 from care.entries.services.error_reports import report_error
 from care.facilities.directory import get_organisations_with_page
 from care.models import BoardsPage, Entry, ErrorReport, FacilitiesPage, HelpPage
 from cms.core.cleaners import normalize_line, normalize_multiline
 from cms.core.errors import BusinessRuleError
-from cms.links.views import PersonalLinkMixin
+from cms.requests.views import RequestLinkMixin
 from cms.site.pages.public_forms.form_fields import HoneypotForm
 from cms.site.pages.public_forms.visitor_forms import VisitorFormView
 from cms.site.pages.sections.site_sections import require_section_access
@@ -86,14 +86,12 @@ class BatchAnswerForm(ChangeReviewForm):
         return normalize_line(self.cleaned_data["signatory"])
 
 
-class BatchValidationView(PersonalLinkMixin, TemplateView):
+class BatchValidationView(RequestLinkMixin, TemplateView):
     """The authority's answer page: the lines, then a summary to confirm, then the recorded answer."""
 
     template_name = "care/entries/validation.html"
     link_class = ValidationLink
     target_name = "batch"
-    invalid_link_template = "care/entries/validation_link_expired.html"
-    invalid_link_status = 410
 
     @cached_property
     def lines(self):
@@ -105,7 +103,7 @@ class BatchValidationView(PersonalLinkMixin, TemplateView):
         return self.render_batch_page(BatchAnswerForm(lines=self.lines))
 
     def post(self, request, *args, **kwargs):
-        if self.batch.decided_on:
+        if self.batch.answered_on:
             return redirect(request.path)
         form = BatchAnswerForm(request.POST, lines=self.lines)
         if not form.is_valid() or "back" in request.POST:

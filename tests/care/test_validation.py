@@ -10,8 +10,8 @@ from openpyxl import load_workbook
 
 from association.merging.services.merging import merge
 from association.privacy.services.erasure import erase_person
+from care.entries.request_kinds import ValidationLink
 from care.entries.services import batches, changes
-from care.entries.services.batches import ValidationLink
 from care.models import Change, TumorBoard, ValidationBatch
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
@@ -41,7 +41,7 @@ def test_partly_approved_batch_matches_on_page_export_and_pdf(site, client):
     answer = {f"line_{line.pk}": f"Salle inconnue {line.pk}" for line in refused} | {"signatory": "A. Durand"}
     totals = "300 acceptées + 12 refusées = 312 lignes"
     assert totals in get_html(client.post(url, answer))
-    assert reload_entry(batch).decided_on is None
+    assert reload_entry(batch).answered_at is None
     for _ in range(2):
         page = client.post(url, answer | {"confirm": "oui"}, follow=True)
     worksheet = load_workbook(BytesIO(client.get(url, {"format": "xlsx"}).content)).active
@@ -63,7 +63,9 @@ def test_batch_link_ends_when_resent_withdrawn_or_expired(site, client, clock):
     second = get_batch_link(batch)
     assert [client.get(url).status_code for url in (first, second)] == [410, 200]
     assert Message.objects.filter(kind="care.batch").first().is_secret
-    clock.shift(timedelta(days=91))
+    clock.shift(timedelta(days=90, hours=1))
+    assert client.get(second).status_code == 200
+    clock.shift(timedelta(days=1))
     assert client.get(second).status_code == 410
     third = get_batch_link(batch)
     batches.withdraw_batch(batch=batch)

@@ -1,5 +1,7 @@
 """Back-office views of validation batches (« Lots de validation »): create, send, answer and withdraw."""
 
+from datetime import timedelta
+
 from django import forms
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -10,6 +12,7 @@ from wagtail.admin.ui.tables import Column
 
 from care.entries import batch_documents
 from care.entries.forms import ChangeReviewForm, native_date_field
+from care.entries.request_kinds import VALIDATION_LINK_MAX_AGE
 from care.entries.services import batches
 from care.models import ValidationBatch
 from cms.backoffice.display import AbsoluteDateColumn, display_value, link
@@ -20,6 +23,10 @@ from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import format_count
+from cms.requests.backoffice.section import RequestsSection
+from cms.requests.kinds import get_kind
+
+DEFAULT_ANSWER_TIME = timedelta(days=30)
 
 
 class CreateBatchView(ActionView):
@@ -63,6 +70,11 @@ class OpenBatchActionView(TransitionView):
 
 class SendBatchForm(forms.Form):
     to = forms.EmailField(label="Adresse e-mail de votre correspondant à l’autorité", max_length=254)
+    due_on = native_date_field(
+        "Date limite",
+        required=False,
+        help_text="Un rappel part trois jours avant. Sans date, il n’y en a pas.",
+    )
 
 
 class SendBatchView(OpenBatchActionView):
@@ -74,16 +86,17 @@ class SendBatchView(OpenBatchActionView):
     service = staticmethod(batches.send_link)
     consequences = (
         "Ce lien permet d’accepter ou de refuser chaque ligne, sans compte, pendant "
-        f"{batches.VALIDATION_LINK_MAX_AGE.days} jours.",
+        f"{VALIDATION_LINK_MAX_AGE.days} jours.",
         "Le lien déjà envoyé pour ce lot sera désactivé.",
     )
 
     @classmethod
     def is_next_step(cls, batch):
-        return batch.sent_on is None
+        return not batch.address
 
     def get_initial(self):
-        return {"to": ValidationBatch.objects.exclude(sent_to="").values_list("sent_to", flat=True).first()}
+        addresses = ValidationBatch.objects.exclude(address="").values_list("address", flat=True)
+        return {"to": addresses.first(), "due_on": today() + DEFAULT_ANSWER_TIME}
 
 
 class WrittenAnswerForm(ChangeReviewForm):
@@ -159,7 +172,10 @@ class BatchDetailView(RecordInspectView):
                 self.lines, batch_documents.get_table_rows(self.object, self.lines), strict=True
             )
         ]
-        return [*super().get_sections(), TableSection("Lignes", batch_documents.COLUMN_HEADINGS, rows)]
+        sections = super().get_sections()
+        if self.object.address and not self.object.answered_at:
+            sections.append(RequestsSection(get_kind(ValidationBatch), self.object, self.request.user))
+        return [*sections, TableSection("Lignes", batch_documents.COLUMN_HEADINGS, rows)]
 
 
 def render_download_links(batch: ValidationBatch) -> str:
@@ -177,15 +193,15 @@ class BatchViewSet(RecordViewSet):
     edit_enabled = False
     list_display = [
         "__str__",
-        AbsoluteDateColumn("sent_on", label="Lien envoyé le"),
-        AbsoluteDateColumn("decided_on", label="Réponse du"),
+        AbsoluteDateColumn("sent_on", label="Dernier e-mail le"),
+        AbsoluteDateColumn("answered_on", label="Réponse du"),
         Column("signatory", label="Signée par"),
     ]
     export = [
         ("Intitulé", str),
-        ("Préparé le", "created_on"),
-        ("Lien envoyé le", "sent_on"),
-        ("Réponse du", "decided_on"),
+        ("Préparé le", "asked_on"),
+        ("Dernier e-mail le", "sent_on"),
+        ("Réponse du", "answered_on"),
         ("Signée par", "signatory"),
     ]
     sections = [
@@ -194,11 +210,11 @@ class BatchViewSet(RecordViewSet):
             [
                 ("Télécharger", render_download_links),
                 "created_by",
-                "sent_to",
-                "sent_on",
-                "decided_on",
+                ("Lien envoyé à", "address"),
+                ("Dernier e-mail le", "sent_on"),
+                ("Réponse du", "answered_on"),
                 "signatory",
-                "recorded_by",
+                ("Réponse enregistrée par", "noted_by"),
                 ("Lettre", file_link),
             ],
         )

@@ -9,21 +9,17 @@ from cms.core.dated import today
 from cms.core.detail_pages import DetailPageMixin
 from cms.core.french import french_date
 from cms.imports.models import private_storage
+from cms.requests.models import DatedRequest
 
 
-class ValidationBatch(DetailPageMixin, models.Model):
+class ValidationBatch(DetailPageMixin, DatedRequest):
     """A dated list of changes submitted to the health authority, with its answer.
 
     Only one batch awaits an answer at a time.
     """
 
-    created_on = models.DateField("préparé le", default=today)
     created_by = account_field("préparé par")
-    sent_to = models.EmailField("lien envoyé à", blank=True)
-    sent_on = models.DateField("lien envoyé le", null=True, blank=True)
-    decided_on = models.DateField("réponse du", null=True, blank=True)
     signatory = models.CharField("réponse signée par", max_length=200, blank=True)
-    recorded_by = account_field("réponse enregistrée par")
     file = models.FileField("lettre de l’autorité", storage=private_storage, upload_to="care/", blank=True)
 
     class Meta:
@@ -34,7 +30,7 @@ class ValidationBatch(DetailPageMixin, models.Model):
         permissions = [("manage_validationbatch", "Gérer les lots de validation")]
 
     def __str__(self) -> str:
-        return f"Validation du {french_date(self.created_on)}"
+        return f"Validation du {french_date(self.asked_on)}"
 
 
 class Change(models.Model):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from datetime import date, timedelta
+from datetime import date
 from itertools import groupby
 from typing import TYPE_CHECKING
 
@@ -11,16 +11,19 @@ from django.contrib.contenttypes.models import ContentType
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
+from care.entries.request_kinds import ValidationLink
 from care.entries.services import changes
 from care.entries.services.contacts import email_entry_contacts, notify_refused_changes
 from care.entries.values import get_entry_values
 from care.models import AssociatedSite, CareService, Change, Entry, TumorBoard, ValidationBatch
 from cms.core import audit
+from cms.core.cleaners import canonical_email
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
-from cms.links.tokens import RevocableLink
-from cms.mail.services import queue_email
+from cms.core.locks import lock_record
+from cms.requests.kinds import get_kind
+from cms.requests.services import ask_again, set_answered
 
 if TYPE_CHECKING:
     from django.core.files import File
@@ -31,22 +34,6 @@ if TYPE_CHECKING:
 State = Change.State
 #: Each line is a field of a single form, which must stay short enough to read.
 MAX_BATCH_LINES = 900
-VALIDATION_LINK_MAX_AGE = timedelta(days=90)
-
-
-class ValidationLink(RevocableLink):
-    """The link by which the health authority answers a batch."""
-
-    target: ValidationBatch
-    purpose = "care.validation"
-    url_name = "care_validation"
-
-    @classmethod
-    def get_queryset(cls) -> QuerySet[ValidationBatch]:
-        return ValidationBatch.objects.filter(sent_on__gte=today() - VALIDATION_LINK_MAX_AGE)
-
-    def get_recipient(self) -> str:
-        return self.target.sent_to
 
 
 def get_closed_facility_condition() -> Q:
@@ -70,8 +57,8 @@ def get_next_batch_lines() -> QuerySet[Change]:
 
 def get_batch_blocker() -> str:
     """Return the French reason why no batch can be created now, or an empty string if one can."""
-    if waiting := ValidationBatch.objects.filter(decided_on=None).first():
-        return f"Le lot du {french_date(waiting.created_on)} est toujours en attente de réponse."
+    if waiting := ValidationBatch.objects.filter(answered_at=None).first():
+        return f"Le lot du {french_date(waiting.asked_on)} est toujours en attente de réponse."
     return (
         ""
         if get_next_batch_lines().exists()
@@ -86,7 +73,8 @@ def make_batch(*, user: User | None = None) -> ValidationBatch:
     Raises:
         BusinessRuleError: Another batch awaits its answer, or no change is waiting.
     """
-    _lock_batch_creation()
+    # This row exists even before the first batch.
+    lock_record(ContentType.objects.get_for_model(ValidationBatch))
     entries = _lock_entries(get_next_batch_lines())
     if blocker := get_batch_blocker():
         raise BusinessRuleError(blocker)
@@ -104,26 +92,25 @@ def make_batch(*, user: User | None = None) -> ValidationBatch:
 
 
 @transaction.atomic
-def send_link(*, batch: ValidationBatch, to: str, user: User | None = None) -> None:
+def send_link(
+    *, batch: ValidationBatch, to: str, due_on: date | None = None, user: User | None = None
+) -> None:
     """E-mail the authority a link to answer the batch, and revoke the previous link.
 
+    Args:
+        due_on: The deadline. Without one, only staff remind.
+
     Raises:
-        BusinessRuleError: The batch was answered or withdrawn.
+        BusinessRuleError: The batch was answered or withdrawn, or the deadline has passed.
     """
     batch = _lock_open_batch(batch)
-    audit_changes = {"sent_to": [batch.sent_to, to]}
+    if due_on and due_on < today():
+        raise BusinessRuleError("La date limite est déjà passée.")
     ValidationLink.revoke(batch)
-    batch.sent_to = to
-    batch.sent_on = today()
+    batch.address = canonical_email(to)
+    batch.due_on = due_on
     batch.save()
-    audit.record(batch, "care.send_batch", user=user, changes=audit_changes)
-    context = {"batch": batch, "count": batch.lines.count(), "until": today() + VALIDATION_LINK_MAX_AGE}
-    queue_email(
-        kind="care.batch",
-        to=to,
-        template="care/entries/emails/batch.html",
-        context=context | {"token": ValidationLink(batch).token},
-    )
+    ask_again(kind=get_kind(ValidationBatch), campaign=batch, requests=[batch], user=user)
 
 
 @transaction.atomic
@@ -148,15 +135,14 @@ def record_answer(
         BusinessRuleError: The batch was answered or withdrawn, the link was replaced after the batch was
             loaded, or the date is not between the creation of the batch and today.
     """
-    sent_to = batch.sent_to
+    address = batch.address
     batch = _lock_open_batch(batch)
     on = on or today()
-    if user is None and sent_to != batch.sent_to:
+    if user is None and address != batch.address:
         raise BusinessRuleError("Ce lien a été remplacé par un lien plus récent.")
-    if not batch.created_on <= on <= today():
+    if not batch.asked_on <= on <= today():
         raise BusinessRuleError(
-            f"La date de la réponse doit être comprise entre le {french_date(batch.created_on)} et "
-            "aujourd’hui."
+            f"La date de la réponse doit être comprise entre le {french_date(batch.asked_on)} et aujourd’hui."
         )
     entries = _lock_entries(batch.lines.all())
     lines = list(batch.lines.order_by("entry", "pk"))
@@ -168,9 +154,8 @@ def record_answer(
     Change.objects.bulk_update(lines, ["state", "reason", "decided_on"], batch_size=100)
     for entry_id, entry_lines in groupby(lines, lambda line: line.entry_id):
         changes.apply_decisions(entries[entry_id], list(entry_lines), on)
-    batch.decided_on = on
+    set_answered(batch, on=on, noted_by=user)
     batch.signatory = signatory
-    batch.recorded_by = user
     batch.file = file or ""
     batch.save()
     audit.record(batch, "care.answer_batch", user=user)
@@ -213,19 +198,14 @@ def _lock_entries(lines: Iterable[Change]) -> dict[int, Entry]:
 
 def check_batch_is_open(batch: ValidationBatch) -> None:
     """Raise BusinessRuleError if the authority has already answered."""
-    if batch.decided_on:
+    if batch.answered_on:
         raise BusinessRuleError("Ce lot a déjà reçu sa réponse.")
 
 
 def _lock_open_batch(batch: ValidationBatch) -> ValidationBatch:
-    locked_batch = ValidationBatch.objects.select_for_update(of=("self",)).filter(pk=batch.pk).first()
-    if locked_batch is None:
-        raise BusinessRuleError("Ce lot a été retiré.")
+    try:
+        locked_batch = lock_record(batch)
+    except ValidationBatch.DoesNotExist:
+        raise BusinessRuleError("Ce lot a été retiré.") from None
     check_batch_is_open(locked_batch)
     return locked_batch
-
-
-def _lock_batch_creation() -> None:
-    """Serialize batch creation by locking the ContentType row, which exists even before the first batch."""
-    rows = ContentType.objects.select_for_update(of=("self",), no_key=True)
-    rows.get(app_label="care", model="validationbatch")

@@ -43,7 +43,7 @@ def test_values_are_kept_until_the_day_of_the_authoritys_answer():
     propose(entry=board, values=values, checked=True)
     batch = batches.make_batch()
     assert list_former_values() == []
-    ValidationBatch.objects.update(created_on=LONG_AGO)
+    ValidationBatch.objects.update(asked_on=LONG_AGO)
     answered_on = days_from_today(-3)
     batches.record_answer(batch=batch, refusal_reasons_by_change_id={}, signatory="ARS", on=answered_on)
     assert list_former_values() == [

@@ -5,15 +5,15 @@ from datetime import timedelta
 import pytest
 from django.core.files.base import ContentFile
 
+from care.entries.request_kinds import ValidationLink
 from care.entries.services import batches, changes
-from care.entries.services.batches import ValidationLink
 from care.models import AssociatedSite, Change, TumorBoard, ValidationBatch
 from cms.core.errors import BusinessRuleError
 from tests.care.factories import LONG_AGO, create_entry, create_facility, days_from_today, reload_entry
 from tests.care.helpers import read_fields
 from tests.clock import advance_clock
 from tests.effects import record_effects
-from tests.factories import today
+from tests.factories import now, today
 
 pytestmark = pytest.mark.usefixtures("manager")
 SECRETARY = "maryse@3c.invalid"
@@ -38,7 +38,7 @@ def answer(batch, refusals=(), **options):
 def test_batch_takes_the_checked_changes_as_they_now_read_and_no_second_one_waits(board, manager):
     with pytest.raises(BusinessRuleError, match="aucune modification"):
         batches.make_batch()
-    ValidationBatch.objects.create(decided_on=LONG_AGO)
+    ValidationBatch.objects.create(answered_at=now())
     decide(board, kind="recours")
     changes.propose(entry=board, values={"place": "Salle B"}, checked=False)
     TumorBoard.objects.update(kind="rares")
@@ -77,20 +77,15 @@ def test_link_is_emailed_to_the_authority_alone_and_replaces_the_previous_one(bo
     batches.send_link(batch=batch, to="moi@exemple.invalid")
     stale_batch = reload_entry(batch)
     with record_effects() as effects:
-        batches.send_link(batch=batch, to=AUTHORITY)
-    assert read_fields(batch, "sent_to", "sent_on") == (AUTHORITY, today())
-    assert effects.entries[-1].values == {"sent_to": ["moi@exemple.invalid", AUTHORITY]}
-    assert (effects.actions, effects.emails) == (["care.send_batch"], [("care.batch", AUTHORITY)])
+        batches.send_link(batch=batch, to=AUTHORITY, due_on=days_from_today(10))
+    assert read_fields(batch, "address", "next_email_on") == (AUTHORITY, days_from_today(7))
+    assert (effects.actions, effects.emails) == (["requests.ask"], [("care.batch", AUTHORITY)])
     assert effects.messages[0].is_secret
     assert ValidationLink.get_revocations(batch.pk).count() == 2
     with pytest.raises(BusinessRuleError, match="remplacé"):
         answer(stale_batch)
-
-
-def test_link_lasts_ninety_days():
-    valid = ValidationBatch.objects.create(sent_on=days_from_today(-90))
-    ValidationBatch.objects.create(sent_on=days_from_today(-91))
-    assert list(ValidationLink.get_queryset()) == [valid]
+    with pytest.raises(BusinessRuleError, match="passée"):
+        batches.send_link(batch=batch, to=AUTHORITY, due_on=days_from_today(-1))
 
 
 def test_answer_publishes_the_accepted_lines_and_the_contact_hears_of_openings_and_refusals(
@@ -122,11 +117,8 @@ def test_answer_publishes_the_accepted_lines_and_the_contact_hears_of_openings_a
         ("refused", "Doublon", answered_on),
         ("refused", "Inexact", answered_on),
     ]
-    assert read_fields(batch, "decided_on", "signatory", "recorded_by") == (
-        answered_on,
-        "A. Durand",
-        manager.pk,
-    )
+    batch.refresh_from_db()
+    assert (batch.answered_on, batch.signatory, batch.noted_by) == (answered_on, "A. Durand", manager)
     assert read_fields(batch, "file").endswith(".pdf")
     assert effects.actions == ["care.answer_batch"]
     assert effects.emails == [("care.published", SECRETARY), ("care.refused", SECRETARY)]

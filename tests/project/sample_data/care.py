@@ -5,8 +5,8 @@ from django.core.files.base import ContentFile
 from association.organisations.models import CancerActivity
 from care.care_services.services import links
 from care.care_services.services.links import DirectoryContactLink
+from care.entries.request_kinds import ValidationLink
 from care.entries.services import batches, changes
-from care.entries.services.batches import ValidationLink
 from care.models import (
     AssociatedSite,
     CareService,
