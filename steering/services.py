@@ -11,6 +11,7 @@ from django.db.models import Model
 from cms.backoffice.changes import format_child_row
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from steering.models import Attachment, Partner, Phase, Step
 
 if TYPE_CHECKING:
@@ -18,11 +19,6 @@ if TYPE_CHECKING:
 
 
 ChildRow = Attachment | Partner | Phase | Step
-
-
-def lock_record[ModelT: Model](record: ModelT) -> ModelT:
-    """Return a fresh copy of a model instance, with its row locked until the end of the transaction."""
-    return type(record)._default_manager.select_for_update(of=("self",)).get(pk=record.pk)
 
 
 def _describe_row(line: Model | None) -> str:

@@ -19,6 +19,7 @@ from association.records.social_security import contains_nir
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record, lock_record_or_none
 from cms.imports.bounded_reading import ReaderBusyError
 from cms.mail.models import Attachment, get_reference
 from cms.mail.services import AttachmentFile
@@ -65,7 +66,7 @@ def add_note(
         BusinessRuleError: The record is erased, there is nothing to add, the date is in the future, or a text
             holds a social security number.
     """
-    record = type(record).objects.select_for_update(of=("self",)).get(pk=record.pk)
+    record = lock_record(record)
     check_accepts_notes(record)
     email = letter.email if letter else None
     dated_on = dated_on or _get_default_date(email)
@@ -181,7 +182,7 @@ def _store_text(letters: QuerySet[Correspondence], email: ReceivedEmail) -> None
 
 
 def _lock(note: Correspondence, user: User) -> Correspondence | None:
-    locked = Correspondence.objects.select_for_update(of=("self",)).filter(pk=note.pk).first()
+    locked = lock_record_or_none(note, full=True)
     if locked and not locked.is_editable_by(user):
         raise BusinessRuleError("Seuls son auteur et ceux qui peuvent modifier la fiche changent une note.")
     return locked

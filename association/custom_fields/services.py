@@ -20,6 +20,7 @@ from association.custom_fields.rules import YES, update_values
 from association.custom_fields.uses import check_not_needed, get_uses
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.imports.widgets import DecimalCellWidget
 
 if TYPE_CHECKING:
@@ -70,7 +71,7 @@ def change_tags(
     model = type(record)
     if new_label:
         added = [*added, get_or_create_field(model=model, label=new_label, kind=CustomField.Kind.TAG).key]
-    record = model._base_manager.select_for_update(of=("self",)).get(pk=record.pk)
+    record = lock_record(record)
     check_not_erased(record)
     before = record.custom_values
     record.custom_values = update_values(before, dict.fromkeys(removed) | dict.fromkeys(added, YES))
@@ -95,7 +96,7 @@ def convert_to_number(*, field: CustomField, user: AbstractUser) -> None:
     Raises:
         BusinessRuleError: It is not a text field, something needs it, or a value is not a number.
     """
-    field = CustomField.objects.select_for_update().get(pk=field.pk)
+    field = lock_record(field)
     check_is_text(field)
     check_not_needed(field.label, get_uses(field))
     rows = field.get_records().select_for_update(of=("self",)).order_by("pk")

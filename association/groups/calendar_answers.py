@@ -4,6 +4,7 @@ from association.groups.models import GroupMeeting, Invitee
 from association.groups.services import meetings
 from association.groups.services.meeting_emails import STATUS_BY_ANSWER
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.mail.calendar import ParticipationStatus
 from cms.mail.calendar_replies import WITHDRAWN_MESSAGE, CalendarAnswer, register_answer_handler
 
@@ -13,7 +14,7 @@ def record_calendar_answer(answer: CalendarAnswer) -> bool:
     meeting = GroupMeeting.objects.filter(invitees=answer.record_id).first()
     if meeting is None:
         raise BusinessRuleError(WITHDRAWN_MESSAGE)
-    meeting = meetings.lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     invitee = meeting.invitees.filter(pk=answer.record_id, person__emails__address=answer.address).first()
     if invitee is None:
         raise BusinessRuleError(WITHDRAWN_MESSAGE)

@@ -10,7 +10,6 @@ from django.db.models import QuerySet
 from association.groups.models import Action, GroupRole, Invitee
 from association.groups.services import invitations
 from association.groups.services.actions import hand_over_action
-from association.groups.services.meetings import lock_group_meeting
 from association.groups.services.roles import roles
 from association.involvements.events import DEPARTURES, Change, EventKind, Outcome, Undoing
 from association.involvements.outcomes import (
@@ -25,6 +24,7 @@ from association.involvements.outcomes import (
 )
 from cms.core.dated import ends_after_q, today
 from cms.core.french import format_count
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
@@ -238,7 +238,7 @@ class WithdrawInvitation(InvitationOutcome):
 
     def apply(self, row: Invitee, change: Change, user: User | None) -> dict[str, int]:
         invitee_id = row.pk
-        invitations.withdraw_invitations(meeting=lock_group_meeting(row.meeting), invitees=[row], user=user)
+        invitations.withdraw_invitations(meeting=lock_record(row.meeting), invitees=[row], user=user)
         return {"invitee": invitee_id}
 
     def undo(self, undoing: Undoing) -> None:

@@ -14,6 +14,7 @@ from association.involvements.reversals import REVERT_ACTION, Reversal, set_form
 from cms.backoffice.changes import diff_values, get_stored_values
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.models import AuditEntry
 from cms.forms.views import acquire_edit_lock
 
@@ -45,9 +46,7 @@ def revert_change(
         raise BusinessRuleError("Vous n’avez pas le droit de modifier cette fiche.")
     acquire_edit_lock()
     model = type(record)
-    record = model._base_manager.select_for_update(of=("self",)).filter(pk=record.pk).first()
-    if record is None:
-        raise BusinessRuleError("Cette fiche vient d’être supprimée ou fusionnée.")
+    record = lock_record(record, full=True, if_missing="Cette fiche vient d’être supprimée ou fusionnée.")
     entry = AuditEntry.objects.get(pk=entry.pk)  # Its values may just have been erased.
     reversal = reversal_class(record, entry, ambiguous_names=record.get_custom_labels())
     reversal.check()

@@ -17,6 +17,7 @@ from association.life_events.registry import get_event_type
 from cms.core import audit
 from cms.core.dated import check_not_future, today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.modules import is_permission_available
 from cms.mail.corrections import collect_messages
 
@@ -64,7 +65,7 @@ def record_event(
     Raises:
         BusinessRuleError: The event is refused, the items are not those seen, or an outcome is refused.
     """
-    lock_record(event)
+    _lock_event_record(event)
     check_event(event)
     items = plan_event(event, user)
     if seen_keys is not None and set(seen_keys) != {item.key for item in items}:
@@ -183,18 +184,15 @@ def _is_spared_on_the_day(event: LifeEvent, item: Item) -> bool:
     return item.change.kind in MOVES and item.involvement is not None and decided.exists()
 
 
-def lock_record(event: LifeEvent) -> None:
+def _lock_event_record(event: LifeEvent) -> None:
     """Lock the record of an event until the end of the transaction, and read it again."""
-    record = event.record
-    rows = type(record)._base_manager.select_for_update(of=("self",))
-    if not rows.filter(pk=record.pk).exists():
-        raise BusinessRuleError("Cette fiche vient d’être supprimée ou fusionnée.")
-    record.refresh_from_db()
+    lock_record(event.record, full=True, if_missing="Cette fiche vient d’être supprimée ou fusionnée.")
+    event.record.refresh_from_db()
 
 
 def lock_event(event: LifeEvent) -> LifeEvent:
-    lock_record(event)
-    return LifeEvent.objects.select_for_update(of=("self",)).get(pk=event.pk)
+    _lock_event_record(event)
+    return lock_record(event)
 
 
 def check_event(event: LifeEvent) -> None:

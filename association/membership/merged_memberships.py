@@ -19,7 +19,7 @@ from association.membership.models import (
     Signature,
 )
 from association.membership.rules.lifecycle import Status
-from association.membership.services.memberships import lock_membership, refresh_status
+from association.membership.services.memberships import refresh_status
 from association.merging.steps import (
     ChangeStep,
     ConflictNotice,
@@ -32,6 +32,7 @@ from association.merging.steps import (
 )
 from cms.core.dated import today
 from cms.core.french import format_start_date
+from cms.core.locks import lock_record
 from cms.imports.attached_records import find_referencing_models
 
 if TYPE_CHECKING:
@@ -102,9 +103,7 @@ def plan_memberships_merge(sides: MergeSides) -> list:
     steps.append(ChangeStep(survivor, {"organisation_id": sides.survivor.pk}))
     # It may now have all the signatures that it needs.
     steps.append(
-        ServiceStep(
-            survivor, "Conservée", lambda user: refresh_status(lock_membership(survivor)), is_last=True
-        )
+        ServiceStep(survivor, "Conservée", lambda user: refresh_status(lock_record(survivor)), is_last=True)
     )
     if moved:
         steps.append(MoveStep(moved))

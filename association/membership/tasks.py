@@ -5,6 +5,7 @@ from django.utils import timezone
 
 from association.membership.models import Membership
 from association.membership.services.memberships import refresh_status
+from cms.core.locks import lock_record
 from cms.ops.jobs.registry import periodic
 
 
@@ -16,4 +17,4 @@ def refresh_ended_membership_statuses() -> None:
     )
     for pk in ended_ids:
         with transaction.atomic():
-            refresh_status(Membership.objects.select_for_update(of=("self",)).get(pk=pk))
+            refresh_status(lock_record(pk, Membership.objects))

@@ -10,7 +10,7 @@ from django.db.models import Exists, OuterRef, Q, Subquery
 from association.records.querysets import SearchTextQuerySet
 from cms.core.cleaners import canonical_email
 from cms.core.dated import active_on_q
-from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.querysets import BaseQuerySet
 
 if TYPE_CHECKING:
@@ -34,10 +34,8 @@ class PersonQuerySet(SearchTextQuerySet):
             BusinessRuleError: The person has just been erased or merged. Continuing would write their data
                 back.
         """
-        current = self.not_erased().select_for_update(of=("self",)).filter(pk=person.pk).first()
-        if current is None:
-            raise BusinessRuleError("Cette fiche vient d’être effacée ou fusionnée.")
-        return current
+        message = "Cette fiche vient d’être effacée ou fusionnée."
+        return lock_record(person, self.not_erased(), full=True, if_missing=message)
 
     def not_erased(self) -> Self:
         """Exclude anonymised records, which exist only because retained rows refer to them."""

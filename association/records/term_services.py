@@ -16,6 +16,7 @@ from association.records.terms import ConflictRules, TermConflict, find_term_con
 from cms.core import audit
 from cms.core.dated import ends_after_q, has_ended, today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     # The user model is in an app above this one. django-stubs knows it under this name.
@@ -73,7 +74,7 @@ class TermService[TermT: Model, ParentT: Model]:
         Raises:
             BusinessRuleError: The term breaks a rule (see `get_error()`).
         """
-        values_with_locked_parent = values | {self.parent_field: self._lock(values[self.parent_field])}
+        values_with_locked_parent = values | {self.parent_field: lock_record(values[self.parent_field])}
         row = self.model(**values_with_locked_parent)
         if replace:
             for other in self.get_superseded_terms(row, self._get_parent_terms(row)):
@@ -179,7 +180,7 @@ class TermService[TermT: Model, ParentT: Model]:
         Raises:
             BusinessRuleError: The term now breaks a rule, for example because somebody else has the role.
         """
-        parent = self._lock(getattr(row, self.parent_field))
+        parent = lock_record(getattr(row, self.parent_field))
         setattr(row, self.parent_field, parent)
         self._validate(row, ())
         ended_on = self.model.objects.filter(pk=row.pk).values_list("end_on", flat=True).first()
@@ -256,12 +257,9 @@ class TermService[TermT: Model, ParentT: Model]:
     def after_change(self, row: TermT, user: User | None) -> None:
         """Apply a subclass's side effects after a term is ended, replaced, corrected or restored."""
 
-    def _lock(self, record: ParentT) -> ParentT:
-        return type(record).objects.select_for_update(of=("self",)).get(pk=record.pk)
-
     def _lock_and_reload(self, row: TermT) -> TermT:
         """Lock the parent of a term until the end of the transaction, and return the term, reloaded."""
-        parent = self._lock(getattr(row, self.parent_field))
+        parent = lock_record(getattr(row, self.parent_field))
         row = self.model.objects.select_related("person").get(pk=row.pk)
         setattr(row, self.parent_field, parent)
         return row

@@ -16,6 +16,7 @@ from care.models import RegionalNeed, TumorBoard
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record, lock_record_or_none
 from cms.mail.services import queue_email
 
 if TYPE_CHECKING:
@@ -89,7 +90,7 @@ def answer_need(*, need: RegionalNeed, state: str, outcome: str, user: User | No
 
     A closed need can be reopened. Repeating the current answer does nothing.
     """
-    need = RegionalNeed.objects.select_for_update().get(pk=need.pk)
+    need = lock_record(need)
     if (need.state, need.outcome) != (state, outcome):
         _set_state(need, state, outcome, user)
         if email := get_requester_email(need):
@@ -103,7 +104,7 @@ def answer_need(*, need: RegionalNeed, state: str, outcome: str, user: User | No
 
 @transaction.atomic
 def withdraw_need(*, need: RegionalNeed, user: User) -> None:
-    if open_need := RegionalNeed.objects.select_for_update().filter(pk=need.pk, closed_on=None).first():
+    if open_need := lock_record_or_none(need, RegionalNeed.objects.filter(closed_on=None)):
         _set_state(open_need, RegionalNeed.State.WITHDRAWN, open_need.outcome, user)
 
 
@@ -123,7 +124,7 @@ def forward_need_to_inca(*, need: RegionalNeed, to: str, cover_note: str, user: 
     Raises:
         BusinessRuleError: The need is already sent or closed, or has another topic.
     """
-    check_can_forward(RegionalNeed.objects.select_for_update().get(pk=need.pk))
+    check_can_forward(lock_record(need))
     RegionalNeed.objects.filter(pk=need.pk).update(sent_on=today())
     queue_email(
         kind="care.needs",

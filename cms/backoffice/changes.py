@@ -10,12 +10,13 @@ from modelcluster.models import get_all_child_relations
 from wagtail.actions.edit import EditAction
 
 from cms.core import audit
+from cms.core.locks import lock_record
 from cms.patches.wagtail_internals import save_edit
 
 
 def get_stored_values(model: type[Model], pk: int | str) -> dict[str, Any]:
     """Return the editable values of a database row, and lock the row against concurrent edits."""
-    return get_editable_values(model._base_manager.select_for_update(of=("self",)).get(pk=pk))
+    return get_editable_values(lock_record(pk, model._base_manager))
 
 
 def get_editable_values(record: Model) -> dict[str, Any]:

@@ -18,8 +18,8 @@ def lock_record[Record: Model](
 
     Args:
         record: The record, or its primary key if `queryset` is given.
-        queryset: Where to read it, to load its relations or annotations too. Only the table of that model is
-            locked: pass `Page.objects` to lock the row that all kinds of page share.
+        queryset: Where to read it instead of its default manager, as to load its relations too. Only the
+            table of that model is locked: pass `Page.objects` for the row that all kinds of page share.
         full: Also hold back the transactions that add a row which refers to it (FOR UPDATE, rather than FOR
             NO KEY UPDATE). A deletion, a merge or an erasure needs this, or it would miss such a row.
         if_missing: What to tell the user if it has been deleted, or has left `queryset`.
@@ -28,7 +28,7 @@ def lock_record[Record: Model](
         BusinessRuleError: It is missing, and `if_missing` is given.
         ObjectDoesNotExist: It is missing.
     """
-    rows = record._meta.model._base_manager if queryset is None else queryset  # type: ignore[union-attr]
+    rows = record._meta.model._default_manager if queryset is None else queryset  # type: ignore[union-attr]
     key = record.pk if isinstance(record, Model) else record
     try:
         return rows.select_for_update(of=("self",), no_key=not full).get(pk=key)
@@ -50,7 +50,7 @@ def lock_record_or_none[Record: Model](
 
 def lock_records(model: type[Model], keys: Iterable[int]) -> None:
     """Take a full lock on records without loading them, in primary key order to avoid deadlocks."""
-    rows = model._base_manager.select_for_update(of=("self",)).filter(pk__in=keys)
+    rows = model._default_manager.select_for_update(of=("self",)).filter(pk__in=keys)
     list(rows.order_by("pk").values_list("pk"))
 
 

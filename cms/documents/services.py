@@ -18,6 +18,7 @@ from django.core.files.base import ContentFile
 from django.db import transaction
 
 from cms.core.dated import today
+from cms.core.locks import lock_record_or_none
 from cms.documents.kinds import IssuedKind, issued_kinds
 from cms.documents.pdf import to_template_value
 
@@ -115,8 +116,7 @@ def describe_replacement(former: IssuedDocument | None) -> str:
 
 def _lock_current_version(kind: IssuedKind, record: Any, key: str = "") -> IssuedDocument | None:
     """Lock a record until the end of the transaction, and read its current version from the database."""
-    rows = type(record)._base_manager.filter(pk=record.pk)
-    list(rows.select_for_update(of=("self",), no_key=True).order_by().values_list("pk"))
+    lock_record_or_none(record)
     return record.issued_documents.filter(kind=kind.code, key=key).last()
 
 

@@ -10,6 +10,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.models import AuditEntry
 from cms.imports.analysis import find_stale_rows, get_raw_cells, reanalyse
 from cms.imports.audit_entries import CONFIRM, ImportAuditBuilder
@@ -78,7 +79,7 @@ def confirm(
             "les lignes en double, puis confirmez à nouveau."
         )
     with transaction.atomic():
-        batch = lock_batch(batch.pk)
+        batch = lock_record(batch)
         if batch.status == Status.READY:
             record_preview_edit(batch=batch, user=user)  # A colleague may still have the old rows on screen.
             reanalyse(batch, get_raw_cells(batch, [row.line for row in stale]))
@@ -98,7 +99,7 @@ def _delete_unneeded_files(batch: ImportBatch) -> None:
 def _confirm(
     batch_id: int, user: User, seen_edit_count: str | None, is_question_accepted: bool
 ) -> ImportBatch:
-    batch = lock_batch(batch_id)
+    batch = lock_record(batch_id, ImportBatch.objects)
     if batch.status != Status.READY:
         raise BusinessRuleError(_get_not_ready_message(batch))
     if seen_edit_count is not None:
@@ -131,11 +132,6 @@ def _confirm(
     _delete_unneeded_files(batch)
     AuditEntry.objects.bulk_create([audit_builder.build_summary(CONFIRM, batch.counts)])
     return batch
-
-
-def lock_batch(batch_id: int) -> ImportBatch:
-    """Return the import, locked until the end of the transaction."""
-    return ImportBatch.objects.select_for_update(of=("self",)).get(pk=batch_id)
 
 
 def get_rows_to_import(batch: ImportBatch) -> QuerySet[ImportRow]:

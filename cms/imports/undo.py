@@ -11,9 +11,10 @@ from django.db.models import ProtectedError
 from django.utils import timezone
 
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.models import AuditEntry
 from cms.imports.audit_entries import UNDO, ImportAuditBuilder
-from cms.imports.confirmation import CHUNK_SIZE, lock_batch
+from cms.imports.confirmation import CHUNK_SIZE
 from cms.imports.formats import get_format
 from cms.imports.models import ImportBatch, ImportEffect
 
@@ -53,7 +54,7 @@ def prepare_undo(batch: ImportBatch, status: str = Status.CONFIRMED) -> Prepared
             contact…).
         BusinessRuleError: The import has another status.
     """
-    batch = lock_batch(batch.pk)
+    batch = lock_record(batch)
     if batch.status != status:
         raise BusinessRuleError(
             f"Cet import ne peut pas être annulé : il est « {batch.get_status_display()} »."

@@ -11,12 +11,12 @@ from django.db import transaction
 from django.db.models import Q
 
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.upload_limits import MAX_TABLE_BYTES
 from cms.imports.analysis import ANALYSIS_CHUNK_SIZE, get_raw_cells, reanalyse
 from cms.imports.cell_texts import cell_to_text
 from cms.imports.column_mapping import get_heading_answer_key
 from cms.imports.columns import NEW_COLUMN_MARKER
-from cms.imports.confirmation import lock_batch
 from cms.imports.file_validation import MAX_CELL_LENGTH, check_file
 from cms.imports.formats import ImportFormat, get_format
 from cms.imports.models import ImportBatch, ImportRow
@@ -104,7 +104,7 @@ def save_column_mapping(
         BusinessRuleError: A format column is chosen twice, or the columns can no longer be mapped.
     """
     with transaction.atomic():
-        batch = lock_batch(batch.pk)
+        batch = lock_record(batch, full=True)
         if not batch.can_map_columns:
             raise BusinessRuleError("Les colonnes de ce fichier ne sont plus modifiables.")
         import_format = get_format(batch.format)
@@ -136,7 +136,7 @@ def choose_sheet(*, batch: ImportBatch, name: str, user: User | None = None) -> 
         BusinessRuleError: The workbook has no such worksheet, or the import is no longer in preview.
     """
     with transaction.atomic():
-        batch = lock_batch(batch.pk)
+        batch = lock_record(batch, full=True)
         if not batch.can_map_columns or name not in batch.sheet_choices:
             raise BusinessRuleError("Cette feuille ne peut pas être choisie.")
         record_preview_edit(batch=batch, user=user)
@@ -205,7 +205,7 @@ def analyse_again(*, batch: ImportBatch) -> None:
 @transaction.atomic
 def abandon(*, batch: ImportBatch) -> None:
     """Abandon an unconfirmed import and delete its rows and its file. Raise BusinessRuleError if too late."""
-    batch = lock_batch(batch.pk)
+    batch = lock_record(batch, full=True)
     if batch.status not in (Status.UPLOADED, Status.ANALYSING, Status.MAPPING, Status.READY):
         raise BusinessRuleError(
             f"Cet import ne peut plus être abandonné : il est « {batch.get_status_display()} »."
@@ -227,7 +227,7 @@ def add_filled_headings(batch: ImportBatch, rows: Collection[dict[str, str]]) ->
 
 def lock_batch_in_preview(batch: ImportBatch) -> ImportBatch:
     """Return the import, locked. Raise BusinessRuleError unless it is in preview."""
-    batch = lock_batch(batch.pk)
+    batch = lock_record(batch)
     if batch.status != Status.READY:
         raise BusinessRuleError(
             f"Cet aperçu n’est plus modifiable : l’import est « {batch.get_status_display()} »."

@@ -19,6 +19,7 @@ from django.utils import timezone
 
 from cms.core.cleaners import canonical_email, strip_plus_tag
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.modules import is_mail_kind_available
 from cms.mail import calendar, identity, rules
 from cms.mail.invitations import Invitation, prepare_meeting_request
@@ -318,7 +319,7 @@ def _apply_staff_action(
     changes: Mapping[str, object],
 ) -> Message:
     """Lock the message, call the guard, apply the changes and record the event."""
-    message = Message.objects.select_for_update(of=("self",)).get(pk=message.pk)
+    message = lock_record(message)
     guard(message)
     for name, value in changes.items():
         setattr(message, name, value)

@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.html import format_html
 from wagtail.documents.forms import BaseDocumentForm
 
+from cms.core.locks import lock_record_or_none
 from cms.patches.django_internals import FileErrorsMixin
 from cms.site.pages.rules import is_file_name
 from cms.site.search.document_texts import get_current_texts
@@ -78,8 +79,7 @@ class DocumentForm(FileErrorsMixin, ValidatedFileFormMixin, BaseDocumentForm):
         Another user may have replaced the file since the form was opened. Saving a new title must not undo
         that, and uploading another file must archive theirs.
         """
-        documents = type(self.instance).objects.select_for_update(of=("self",))
-        current = documents.filter(pk=self.instance.pk).first()
+        current = lock_record_or_none(self.instance)
         if current is None:
             return
         if "file" in self.changed_data:

@@ -15,6 +15,7 @@ from wagtail.search import index
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.patches.wagtail_internals import set_file_metadata
 from knowledge.models import DocumentVersion
 from knowledge.validated_files import get_file_lock_reason
@@ -41,7 +42,7 @@ def archive_current_file(
         The new version, or None if the file is missing from storage, which must not prevent uploading a new
         one.
     """
-    current = get_document_model().objects.select_for_update(of=("self",)).get(pk=document.pk)
+    current = lock_record(document)
     try:
         source = current.file.open("rb")
     except FileNotFoundError:
@@ -98,7 +99,7 @@ def replace_file(
     Args:
         filename: The name under which the new file was uploaded.
     """
-    document = get_document_model().objects.select_for_update(of=("self",)).get(pk=document.pk)
+    document = lock_record(document)
     name = get_replacement_file_name(document, filename)
     archive_current_file(document=document, user=user, note=note)
     old_file = type(document)(file=document.file.name).file
@@ -119,7 +120,7 @@ def restore_version(*, version: DocumentVersion, user: User) -> AbstractDocument
         BusinessRuleError: The current file is used by a validated text, or the earlier file is identical to
             the current one or is missing from storage.
     """
-    document = get_document_model().objects.select_for_update(of=("self",)).get(pk=version.document_id)
+    document = lock_record(version.document_id, get_document_model().objects)
     if reason := get_file_lock_reason(document, user):
         raise BusinessRuleError(reason)
     if document.get_file_hash() == version.sha1:

@@ -15,6 +15,7 @@ from django.utils.html import format_html
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record, lock_record_or_none
 from cms.core.modules import is_available
 from cms.site.editorial.links import external_links
 from cms.site.editorial.links.external_links import UnreachableURLError
@@ -141,7 +142,7 @@ def save_shared_items(network: OtherNetwork, rows: Iterable[SharedItem]) -> None
     An item with a warning is saved only if it is already stored. A new warning marks it as unseen again,
     because whoever imported it must be informed.
     """
-    if not OtherNetwork.objects.select_for_update().filter(pk=network.pk).exists():
+    if lock_record_or_none(network) is None:
         return
     stored_warnings = dict(network.items.values_list("url", "warning"))
     rows_by_url = {row.url: row for row in rows if not row.warning or row.url in stored_warnings}
@@ -181,7 +182,7 @@ def import_as_draft(*, item: SharedItem, user: User) -> SharedItem:
         BusinessRuleError: The item is already imported or has a warning, its module is off, or the index
             page is missing or the user cannot add a page to it.
     """
-    item = SharedItem.objects.select_for_update().get(pk=item.pk)
+    item = lock_record(item)
     check_can_import(item)
     is_guideline = item.kind == SharedItem.Kind.GUIDELINE
     if is_guideline and not is_available(GuidelinePage):

@@ -15,6 +15,7 @@ from wagtail.models import Page, Revision
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.modules import is_available
 from cms.site.pages.editing.copying import copy_restrictions
 from cms.site.pages.layout.navigation import filter_public_pages
@@ -86,7 +87,7 @@ def save_as_template(*, issue: IssuePage, user: User | None = None) -> Newslette
     Blocks of featured pages and courses are kept but emptied, for « Ajouter des contenus » to fill.
     """
     draft = issue.get_latest_revision_as_object()
-    newsletter = type(draft.newsletter).objects.select_for_update(of=("self",)).get(pk=draft.newsletter_id)
+    newsletter = lock_record(draft.newsletter)
     newsletter.issue_template = _empty_featured_blocks(draft.body)
     newsletter.picture = draft.picture or newsletter.picture
     newsletter.save(update_fields=["issue_template", "picture"])

@@ -9,6 +9,7 @@ from django.db import transaction
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record_or_none
 from cms.mail.services import queue_email
 from observatory.models import Alert, Difficulty, Forwarding
 
@@ -40,7 +41,7 @@ def forward(
     """
     subject = alert or difficulty
     if subject:
-        subject = type(subject).objects.select_for_update(of=("self",)).filter(pk=subject.pk).first()
+        subject = lock_record_or_none(subject)
     if subject is None:
         raise BusinessRuleError("Cet élément ne peut plus être transmis. Actualisez la page.")
     check_can_forward(subject)

@@ -15,6 +15,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
+from cms.core.locks import lock_record
 from observatory.indicators.curves import CURVE_YEARS
 from observatory.indicators.figures import IndicatorFigure, YearMeasurements, as_value
 from observatory.indicators.rules import RATIO_UNITS, Value
@@ -58,10 +59,6 @@ def install_default_indicators() -> None:
     )
 
 
-def _lock(indicator: Indicator) -> None:
-    Indicator.objects.select_for_update(of=("self",), no_key=True).get(pk=indicator.pk)
-
-
 @transaction.atomic
 def add_definition(*, indicator: Indicator, user: User | None = None, **fields: object) -> None:
     """Add a new version of an indicator's definition.
@@ -69,7 +66,7 @@ def add_definition(*, indicator: Indicator, user: User | None = None, **fields: 
     Raises:
         BusinessRuleError: A ratio has no denominator, or the definition equals the latest one.
     """
-    _lock(indicator)
+    lock_record(indicator)
     if indicator.unit in RATIO_UNITS and not fields.get("denominator"):
         raise BusinessRuleError("Indiquez le dénominateur.")
     last = Definition.objects.filter(indicator=indicator).order_by("-version").first()
@@ -98,7 +95,7 @@ def record_value(
         organisation: None means the whole region.
         quarter: 1 to 4, or 0 for the whole year.
     """
-    _lock(indicator)
+    lock_record(indicator)
     lookup = {"indicator": indicator, "year": year, "organisation": organisation, "quarter": quarter}
     # A merge of organisations can leave two current rows, one of them withdrawn.
     current = IndicatorValue.objects.current().filter(**lookup)
@@ -121,7 +118,7 @@ def set_target(
 
     Changing the number clears the ARS and INCa validation dates, unless new dates are given.
     """
-    _lock(indicator)
+    lock_record(indicator)
     target = Target.objects.filter(indicator=indicator, year=year).first()
     if target is None:
         target = Target(indicator=indicator, year=year)

@@ -13,10 +13,10 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
+from cms.core.locks import lock_record
 from steering.agreements.models import LAST_ALERT_LEVEL
 from steering.models import Agreement
 from steering.reminders import remind_owner
-from steering.services import lock_record
 
 if TYPE_CHECKING:
     from association.governance.models import Resolution

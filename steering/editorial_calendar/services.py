@@ -13,11 +13,11 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count, french_date
+from cms.core.locks import lock_record
 from cms.reminders import get_reminder_number
 from cms.site.pages.models import NewsIndexPage, NewsPage
 from steering.models import PublicationSchedule, WatchItem
 from steering.reminders import remind_owner
-from steering.services import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import User

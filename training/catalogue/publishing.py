@@ -12,6 +12,7 @@ from django.db import transaction
 from cms.backoffice.changes import diff_values, get_editable_values, get_stored_values
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.site.pages.models import NetworkSettings, Theme
 from training.catalogue import rules
 from training.catalogue.models import (
@@ -237,7 +238,7 @@ def duplicate_course(*, course: Course, title: str, first_day: date, user: User)
 
 def _check_not_created_yet(course: Course, day: date) -> None:
     """Reject the second submission of a form. Locking the provider makes it wait for the first one."""
-    TrainingProvider.objects.select_for_update(no_key=True).get(pk=course.provider_id)
+    lock_record(course.provider_id, TrainingProvider.objects)
     if SessionSlot.objects.filter(
         session__course__title=course.title, session__cancelled_on=None, day=day
     ).exists():

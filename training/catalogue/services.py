@@ -12,6 +12,7 @@ from association.finance.services.income import move_income
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
+from cms.core.locks import lock_record
 from training.billing.services.fees import get_session_invoices
 from training.catalogue.models import Course, CourseSession, SessionSlot, Trainer, TrainingNeed
 from training.catalogue.rules import SessionStatus
@@ -43,7 +44,7 @@ def settle_need(
     Raises:
         BusinessRuleError: The need is marked as met without a course, or declined without a reason.
     """
-    need = TrainingNeed.objects.select_for_update(of=("self",)).get(pk=need.pk)
+    need = lock_record(need)
     if state == State.MET and course is None:
         raise BusinessRuleError("Choisissez la formation proposée.")
     if state == State.DECLINED and not answer.strip():
@@ -106,7 +107,7 @@ def retire_trainer(*, trainer: Trainer, user: User | None = None) -> None:
 @transaction.atomic
 def update_session_dates(session: CourseSession) -> CourseSession:
     """Recompute a session's start and end from its saved half-days, then update what depends on them."""
-    session = CourseSession.objects.select_for_update(of=("self",)).get(pk=session.pk)
+    session = lock_record(session)
     former_year = timezone.localdate(session.starts_at).year if session.starts_at else None
     slots = session.slots.all()
     starts_at = min((slot.starts_at for slot in slots), default=None)
@@ -146,9 +147,7 @@ def cancel_session(*, session: CourseSession, reason: str, user: User | None = N
         BusinessRuleError: The reason is blank, or the session is already cancelled, is past with seats taken,
             or has several half-days and recorded attendance.
     """
-    session = (
-        CourseSession.objects.select_for_update(of=("self",)).select_related("course").get(pk=session.pk)
-    )
+    session = lock_record(session, CourseSession.objects.select_related("course"), full=True)
     check_can_cancel(session)
     if attendance.get_attended_slot_ids(session) and session.slots.count() > 1:
         raise BusinessRuleError(

@@ -22,6 +22,7 @@ from cms.core import audit
 from cms.core.dated import check_not_future, today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -422,7 +423,7 @@ def check_pending(line: BankLine) -> None:
 
 
 def _lock_pending(line: BankLine) -> BankLine:
-    BankLine.objects.select_for_update().get(pk=line.pk)
+    lock_record(line, full=True)
     line = BankLine.objects.with_state().get(pk=line.pk)
     check_pending(line)
     return line

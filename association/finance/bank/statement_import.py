@@ -20,6 +20,7 @@ from association.finance.models import FinanceSettings, Invoice
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -123,7 +124,7 @@ def import_statement(
     parts = sorted(examined.parts, key=_get_first_day)
     with transaction.atomic():
         # The row of the settings serves as a lock, so that two uploads cannot both find a line new.
-        FinanceSettings.objects.select_for_update().get(pk=FinanceSettings.load().pk)
+        lock_record(FinanceSettings.load())
         counts = [astuple(_import_part(part, user)) for part in parts]
     return ImportCounts(*map(sum, zip(*counts, strict=True)))
 

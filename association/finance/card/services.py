@@ -26,6 +26,7 @@ from association.finance.services.payments import (
 )
 from cms.core.dated import today
 from cms.core.french import ZERO_EUROS, round_to_cents
+from cms.core.locks import lock_record
 
 logger = logging.getLogger(__name__)
 
@@ -136,7 +137,7 @@ def _read_payment(checkout: Checkout, number: int, asked_at: datetime) -> None:
     rows.update(read_at=asked_at)
     paid = helloasso.get_payment(number)
     with transaction.atomic():
-        locked = rows.select_for_update().get()
+        locked = lock_record(checkout)
         # An answer that a later reading has overtaken could end a dispute that has just begun.
         if paid and locked.read_at <= asked_at:
             _follow(locked, paid)
@@ -178,7 +179,7 @@ def _get_local_day(text: str) -> date:
 @transaction.atomic
 def _record(checkout: Checkout, paid: dict[str, Any]) -> None:
     """Record a checkout's payment, unless it exists. What no invoice needs is a credit, to be refunded."""
-    checkout = Checkout.objects.select_for_update().get(pk=checkout.pk)
+    checkout = lock_record(checkout)
     if Payment.objects.filter(checkout=checkout).exists():
         return
     invoice = INVOICE_GETTERS[checkout.target_model](checkout.target_id)

@@ -24,6 +24,7 @@ from association.organisations.services.contacts import set_billing_email
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.models import AuditEntry
 from cms.documents.services import add_version, describe_replacement, store_document
 
@@ -83,7 +84,7 @@ def update_customer(
     *, organisation: Organisation, values: Mapping[str, object], user: User | None = None
 ) -> None:
     """Save billing details of an organisation, and give its invoices to deposit the references they lack."""
-    organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
+    organisation = lock_record(organisation)
     if changes := _get_changes(organisation, values):
         for name, (_, value) in changes.items():
             if name == "billing_email":

@@ -24,6 +24,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ONE_CENT, ZERO_EUROS, euros, format_list, french_date
+from cms.core.locks import lock_records
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -210,7 +211,7 @@ def _lock_overpaid_dues(invoice: Invoice) -> list[Payment]:
     keys = list(overpayments.values_list("pk", flat=True))
     if not keys:
         return []
-    list(Payment.objects.filter(pk__in=keys).select_for_update(of=("self",)).order_by("pk").values_list("pk"))
+    lock_records(Payment, keys)
     return list(overpayments.filter(pk__in=keys).order_by("received_on", "pk"))
 
 
@@ -362,11 +363,11 @@ def check_written_off(invoice: Invoice) -> None:
 
 def lock_invoices(invoices: Iterable[Invoice]) -> list[Invoice]:
     """Lock invoices until the transaction ends, and return them with their balance, earliest due first."""
-    rows = Invoice.objects.filter(pk__in=[invoice.pk for invoice in invoices])
-    list(rows.select_for_update(of=("self",)).order_by("pk").values_list("pk"))
+    keys = [invoice.pk for invoice in invoices]
+    lock_records(Invoice, keys)
     # The state and the deadline would double the query, and few callers read them.
     sums = {name: value for name, value in build_balance(Invoice, None).items() if name.endswith("_sum")}
-    return list(rows.annotate(**sums).order_by("due_on", "pk"))
+    return list(Invoice.objects.filter(pk__in=keys).annotate(**sums).order_by("due_on", "pk"))
 
 
 def check_amount(amount: Decimal, maximum: Decimal | None = None) -> None:

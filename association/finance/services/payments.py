@@ -26,6 +26,7 @@ from cms.core import audit
 from cms.core.dated import check_not_future, today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -346,5 +347,5 @@ def check_refundable(payment: Payment) -> None:
 
 def _lock_payment(payment: Payment) -> Payment:
     """Lock a payment until the transaction ends, and return it with its credit, unless it is cancelled."""
-    check_not_cancelled(Payment.objects.select_for_update(of=("self",)).get(pk=payment.pk))
+    check_not_cancelled(lock_record(payment, full=True))
     return Payment.objects.with_credit().get(pk=payment.pk)

@@ -9,6 +9,7 @@ from django.db import transaction
 
 from association.finance.models import FinanceSettings
 from cms.core import audit
+from cms.core.locks import lock_record
 from cms.site.pages.models import NetworkSettings
 
 if TYPE_CHECKING:
@@ -28,7 +29,7 @@ def complete_seller(*, values: Mapping[str, str], user: User | None = None) -> N
         given = {name: values[name] for name in names if values.get(name)}
         if not given:
             continue
-        settings = model.objects.select_for_update().get(pk=model.load().pk)
+        settings = lock_record(model.load())
         changes = {name: [getattr(settings, name), value] for name, value in given.items()}
         for name, value in given.items():
             setattr(settings, name, value)

@@ -30,6 +30,7 @@ from association.people.recipients import Recipient
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros
+from cms.core.locks import lock_record
 from cms.mail.services import AttachmentFile, queue_email
 
 if TYPE_CHECKING:
@@ -183,7 +184,7 @@ def store_and_send_invoice(pk: int) -> None:
     """
     with transaction.atomic():
         # A credit note takes the same lock, so that both documents leave or neither does.
-        Invoice.objects.select_for_update().get(pk=pk)
+        lock_record(pk, Invoice.objects, full=True)
         is_dropped = _is_cancelled_unsent(pk)
         Invoice.objects.filter(pk=pk).update(awaits_email=is_dropped)
     invoice = Invoice.objects.with_balance().get(pk=pk)
@@ -214,7 +215,7 @@ def resend_invoice(*, invoice: Invoice, email: str = "", user: User | None = Non
 @transaction.atomic
 def readdress_invoice(*, invoice: Invoice, email: str, user: User | None = None) -> None:
     """Set the address of an invoice's later reminders, or "" for its customer's. Nothing is sent."""
-    invoice = Invoice.objects.select_for_update(of=("self",)).get(pk=invoice.pk)
+    invoice = lock_record(invoice)
     audit.record(invoice, "finance.readdress", user=user, changes={"email": [invoice.email, email]})
     invoice.email = email
     invoice.save(update_fields=["email"])

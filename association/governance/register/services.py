@@ -19,6 +19,7 @@ from association.governance.register.rules import (
     find_first_chain_failure,
     get_next_minutes_number,
 )
+from cms.core.locks import lock_record
 from cms.documents.archives import read_file
 
 if TYPE_CHECKING:
@@ -38,7 +39,7 @@ def add_register_entry(meeting: Meeting, content: bytes, *, user: User | None = 
     Args:
         content: The approved PDF.
     """
-    body = Body.objects.select_for_update(of=("self",)).get(pk=meeting.body_id)
+    body = lock_record(meeting.body_id, Body.objects)
     last = body.register.order_by("-position").first()
     day = meeting.day
     number = get_minutes_number(meeting)

@@ -14,11 +14,11 @@ from association.groups.services.active_groups import (
     filter_last_year,
     is_group_member,
     lock_active_group,
-    lock_group,
 )
 from cms.core import audit
 from cms.core.dated import check_not_future, today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
@@ -119,7 +119,7 @@ def hand_over_action(*, action: Action, owner: Person | None, user: User | None 
     Raises:
         BusinessRuleError: The new owner is not a member today.
     """
-    _check_owner(lock_group(action.group), owner)
+    _check_owner(lock_record(action.group), owner)
     before = copy(action)
     action.owner = owner
     action.save(update_fields=["owner", "updated_at"])
@@ -155,7 +155,7 @@ def _outdate_minutes(action: Action) -> None:
 
 def _lock_action(action: Action) -> Action:
     lock_active_group(action.group)
-    locked_action = Action.objects.select_for_update(of=("self",)).select_related("group").get(pk=action.pk)
+    locked_action = lock_record(action, Action.objects.select_related("group"))
     if locked_action.dropped_on:
         raise BusinessRuleError(f"Cette action est abandonnée depuis le {locked_action.dropped_on:%d/%m/%Y}.")
     return locked_action

@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from association.groups.models import StatusPeriod, WorkingGroup
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import Person
@@ -19,18 +20,13 @@ if TYPE_CHECKING:
 MAX_ROWS_PER_GROUP = 300
 
 
-def lock_group(group: WorkingGroup) -> WorkingGroup:
-    """Lock a group, so that it is not suspended or closed during the transaction, and return it, reloaded."""
-    return WorkingGroup.objects.select_for_update(of=("self",)).get(pk=group.pk)
-
-
 def lock_active_group(group: WorkingGroup) -> WorkingGroup:
     """Lock a group until the end of the transaction and return it, reloaded.
 
     Raises:
         BusinessRuleError: The group is suspended or closed today.
     """
-    locked_group = lock_group(group)
+    locked_group = lock_record(group)
     period = locked_group.periods.active().first()
     if period is None:
         raise BusinessRuleError("Ce groupe est clos : aucun ajout n’est possible.")

@@ -10,9 +10,10 @@ from django.db import transaction
 from association.groups.models import GroupMeeting, Invitee
 from association.groups.rules.meetings import GroupMeetingAction
 from association.groups.services import recipients
-from association.groups.services.meetings import check_action_allowed, lock_group_meeting
+from association.groups.services.meetings import check_action_allowed
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
@@ -42,7 +43,7 @@ def take_attendance(
         BusinessRuleError: The meeting has not started or is cancelled, an id is not one of its invitees, a
             presence is invalid, or nobody is present.
     """
-    meeting = lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     check_action_allowed(meeting, GroupMeetingAction.ATTENDANCE)
     rows: dict[int | str, Invitee] = {row.pk: row for row in meeting.invitees.all()}
     _validate_presences(rows, presences, added)

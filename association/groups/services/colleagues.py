@@ -6,7 +6,6 @@ from django.db import transaction
 from django.utils import timezone
 
 from association.groups.models import WorkingGroup
-from association.groups.services.active_groups import lock_group
 from association.people.models import Person, PersonEmail, User
 from association.people.personal_data import is_referenced
 from association.people.rules.duplicates import is_same_name
@@ -15,6 +14,7 @@ from association.people.services.new_people import create_person
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 OTHER_NAME_MESSAGE = (
     "Cette adresse est déjà enregistrée sous un autre nom. Vérifiez le nom ou, si la boîte est partagée, "
@@ -77,7 +77,7 @@ def get_or_create_colleague(
     Raises:
         BusinessRuleError: The address is somebody else's, or the person has left the network.
     """
-    lock_group(group)
+    lock_record(group)
     if person := find_colleague(colleague):
         person.check_not_departed()
         return person

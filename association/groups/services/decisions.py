@@ -11,9 +11,10 @@ from django.utils.text import Truncator
 from association.groups.models import Decision, GroupMeeting
 from association.groups.rules.meetings import GroupMeetingAction
 from association.groups.services.attendance import mark_minutes_outdated
-from association.groups.services.meetings import check_action_allowed, lock_group_meeting
+from association.groups.services.meetings import check_action_allowed
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -41,7 +42,7 @@ def save_meeting_notes(
     Raises:
         BusinessRuleError: See `record_decisions()` and `save_summary()`.
     """
-    meeting = lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     # Browsers submit line breaks as CRLF.
     decisions = [(text.replace("\r\n", "\n"), method) for text, method in decisions]
     record_decisions(meeting=meeting, decisions=decisions, user=user)
@@ -61,7 +62,7 @@ def record_decisions(
         BusinessRuleError: The meeting is a draft or is cancelled, a Decision.Method value is invalid, or
             there are too many decisions.
     """
-    meeting = lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     check_action_allowed(meeting, GroupMeetingAction.NOTE)
     after = [(text.strip(), method) for text, method in decisions if text.strip()]
     if {method for _, method in after} - set(Decision.Method.values):
@@ -89,7 +90,7 @@ def save_summary(*, meeting: GroupMeeting, summary: str, user: User | None = Non
     Raises:
         BusinessRuleError: The meeting is a draft or is cancelled.
     """
-    meeting = lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     check_action_allowed(meeting, GroupMeetingAction.NOTE)
     before = meeting.summary
     meeting.summary = summary.strip()

@@ -11,6 +11,7 @@ from association.groups.models import GroupDocument, GroupMeeting, WorkingGroup
 from association.groups.services.active_groups import check_row_limit, filter_last_year, lock_active_group
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from django.core.files import File
@@ -57,9 +58,7 @@ def remove_document(*, document: GroupDocument, user: User | None = None) -> Non
         BusinessRuleError: The group is not active, or the document is already removed.
     """
     lock_active_group(document.group)
-    current = GroupDocument.objects.select_for_update(of=("self",)).filter(pk=document.pk).first()
-    if current is None:
-        raise BusinessRuleError("Ce document n’est plus disponible.")
+    current = lock_record(document, if_missing="Ce document n’est plus disponible.")
     _log(current, "groups.remove_document", user, [current.title, None])
     current.removed_at = timezone.now()
     current.save(update_fields=["removed_at"])

@@ -19,13 +19,13 @@ from association.groups.rules.periods import (
     plan_status_change,
 )
 from association.groups.services import meetings
-from association.groups.services.active_groups import lock_group
 from association.groups.services.invitations import sync_invitations
 from association.groups.services.roles import roles
 from association.records.changes import apply_changes
 from cms.core import audit
 from cms.core.dated import has_ended
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.slugs import make_unique_slug
 
 if TYPE_CHECKING:
@@ -50,7 +50,7 @@ def start_group(
     Raises:
         BusinessRuleError: The group already has periods. Use `resume()` instead.
     """
-    group = lock_group(group)
+    group = lock_record(group)
     if group.periods.exists():
         raise BusinessRuleError(f"« {group} » a déjà commencé : rouvrez-le.")
     period = StatusPeriod.objects.create(group=group, start_on=on, decision=decision)
@@ -101,7 +101,7 @@ def correct_start_date(*, group: WorkingGroup, start_on: date, user: User | None
     Raises:
         BusinessRuleError: A role, a meeting or a change of status would precede that day.
     """
-    group = lock_group(group)
+    group = lock_record(group)
     first = group.periods.earliest("start_on")
     if (
         has_ended(first, start_on)
@@ -178,7 +178,7 @@ def close(
 def _change_status(
     group: WorkingGroup, action: StatusAction, on: date, decision: str, reason: str, user: User | None
 ) -> WorkingGroup:
-    group = lock_group(group)
+    group = lock_record(group)
     periods = list(group.periods.all())
     history = [period.as_period for period in periods]
     change = plan_status_change(history, action, on)
@@ -236,7 +236,7 @@ def _cancel_meetings(
     group: WorkingGroup, on: date, status_label: str, user: User | None
 ) -> list[NotificationResult]:
     reason = f"Le groupe est {status_label} à partir du {on:%d/%m/%Y}."
-    upcoming = get_meetings_convened_from(lock_group(group), on)
+    upcoming = get_meetings_convened_from(lock_record(group), on)
     return [meetings.cancel(meeting=meeting, reason=reason, user=user) for meeting in upcoming]
 
 

@@ -8,12 +8,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from association.groups.models import GroupRole, JoinRequest, WorkingGroup
-from association.groups.services.active_groups import (
-    check_row_limit,
-    is_group_member,
-    lock_active_group,
-    lock_group,
-)
+from association.groups.services.active_groups import check_row_limit, is_group_member, lock_active_group
 from association.groups.services.colleagues import (
     Colleague,
     find_colleague,
@@ -27,6 +22,7 @@ from cms.backoffice.roles import Role
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.links.tokens import PersonalLink
 from cms.mail.mailbox_limits import check_mailbox_limit, reset_mailbox_limit
 from cms.mail.services import queue_email
@@ -164,7 +160,7 @@ def answer_request(
     Raises:
         BusinessRuleError: The request is not pending, or the applicant cannot be made a member.
     """
-    group = lock_group(join_request.group)
+    group = lock_record(join_request.group)
     join_request = _reload(join_request)
     if join_request.state == decision:
         return

@@ -17,7 +17,7 @@ from wagtail.log_actions import registry as log_registry
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
 from association.groups.rules.meetings import ANSWERS_BY_MODE, GroupMeetingAction, get_action_error
 from association.groups.services import recipients
-from association.groups.services.active_groups import check_row_limit, filter_last_year, lock_group
+from association.groups.services.active_groups import check_row_limit, filter_last_year
 from association.groups.services.invitations import sync_meeting_invitations, withdraw_invitations
 from association.groups.services.meeting_emails import send_emails
 from association.meetings.changes import describe_changes, get_logistics
@@ -32,6 +32,7 @@ from association.meetings.services import (
 from association.records.changes import apply_changes
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, get_refusal
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
@@ -71,7 +72,7 @@ def plan(
         BusinessRuleError: The title is empty, the end is not after the start, or the group is closed on that
             day, has too many meetings or already has this one.
     """
-    group = lock_group(group)
+    group = lock_record(group)
     meeting = GroupMeeting(
         group=group,
         title=title.strip(),
@@ -112,8 +113,8 @@ def change(
     unknown = set(values) - set(EDITABLE_FIELDS)
     if unknown:
         raise TypeError(f"not fields of a meeting: {sorted(unknown)}")
-    lock_group(meeting.group)
-    meeting = lock_group_meeting(meeting)
+    lock_record(meeting.group)
+    meeting = lock_record(meeting)
     check_action_allowed(meeting, GroupMeetingAction.CHANGE)
     values = {name: value.strip() if isinstance(value, str) else value for name, value in values.items()}
     before = get_logistics(meeting)
@@ -167,8 +168,8 @@ def convene(*, meeting: GroupMeeting, user: User | None = None) -> NotificationR
         BusinessRuleError: The meeting is not a draft, has started, or lacks its place or link; the group is
             suspended or closed on that day; or there is nobody to invite.
     """
-    lock_group(meeting.group)
-    meeting = lock_group_meeting(meeting)
+    lock_record(meeting.group)
+    meeting = lock_record(meeting)
     check_action_allowed(meeting, GroupMeetingAction.CONVENE)
     _check_location(meeting)
     _check_group_is_active(meeting)
@@ -201,7 +202,7 @@ def invite(*, meeting: GroupMeeting, person: Person, user: User | None = None) -
         BusinessRuleError: The meeting has started or is cancelled, the person is already listed, or the
             meeting is a draft and the person is a member, who will be invited anyway.
     """
-    meeting = lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     check_action_allowed(meeting, GroupMeetingAction.INVITE)
     if meeting.invitees.filter(person=person).exists():
         raise BusinessRuleError(f"{person} est déjà dans la liste de cette réunion.")
@@ -231,7 +232,7 @@ def remove_guest(*, meeting: GroupMeeting, guest: Invitee, user: User | None = N
     Raises:
         BusinessRuleError: The meeting has started or is cancelled, or the person is not one of its guests.
     """
-    meeting = lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     check_action_allowed(meeting, GroupMeetingAction.INVITE)
     guests = list(recipients.get_guests(meeting).filter(pk=guest.pk))
     if not guests:
@@ -246,7 +247,7 @@ def cancel(*, meeting: GroupMeeting, reason: str, user: User | None = None) -> N
     Raises:
         BusinessRuleError: The reason is empty, or the meeting is held or already cancelled.
     """
-    meeting = lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     check_action_allowed(meeting, GroupMeetingAction.CANCEL)
     convened = meeting.state == State.CONVENED
     record_cancellation(meeting, reason)
@@ -273,7 +274,7 @@ def remind(*, meeting: GroupMeeting, user: User | None = None) -> NotificationRe
         BusinessRuleError: The meeting is not convened or has started, everybody has answered, or a reminder
             was sent today.
     """
-    meeting = lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     check_action_allowed(meeting, GroupMeetingAction.REMIND)
     unanswered = list(recipients.get_unanswered(meeting))
     reminded_on = record_reminder(meeting, unanswered)
@@ -290,7 +291,7 @@ def answer(*, invitee: Invitee, answer: str, user: User | None = None) -> Invite
         BusinessRuleError: The meeting has started or is cancelled, the answer does not fit its mode, or the
             person is no longer in the group.
     """
-    meeting = lock_group_meeting(invitee.meeting)
+    meeting = lock_record(invitee.meeting)
     check_action_allowed(meeting, GroupMeetingAction.ANSWER)
     if answer not in ANSWERS_BY_MODE[meeting.mode]:
         raise BusinessRuleError("Choisissez l’une des réponses proposées.")
@@ -318,15 +319,10 @@ def record_answers(
     Raises:
         BusinessRuleError: See `answer()`.
     """
-    meeting = lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     for invitee, value in answers.items():
         answer(invitee=invitee, answer=value, user=user)
     return meeting
-
-
-def lock_group_meeting(meeting: GroupMeeting) -> GroupMeeting:
-    """Lock a meeting until the end of the transaction and return it, reloaded."""
-    return GroupMeeting.objects.select_for_update(of=("self",)).select_related("group").get(pk=meeting.pk)
 
 
 def check_action_allowed(meeting: GroupMeeting, action: GroupMeetingAction) -> None:

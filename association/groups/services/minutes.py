@@ -16,9 +16,10 @@ from association.groups.document_kinds import GROUP_MINUTES
 from association.groups.documents import MINUTES_PREFETCHES, build_minutes_data, render_minutes_pdf
 from association.groups.models import GroupMeeting
 from association.groups.rules.meetings import GroupMeetingAction
-from association.groups.services.meetings import check_action_allowed, lock_group_meeting
+from association.groups.services.meetings import check_action_allowed
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.documents.models import IssuedDocument
 from cms.documents.services import add_version, get_current_version, get_versions
 
@@ -29,7 +30,7 @@ if TYPE_CHECKING:
 @transaction.atomic
 def save_draft_minutes(*, meeting: GroupMeeting, upload: File | None) -> GroupMeeting:
     """Keep a file until the minutes are published, in place of the previous one. None removes that one."""
-    meeting = lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     if replaced := meeting.draft_minutes.name:
         storage = meeting.draft_minutes.storage
         transaction.on_commit(lambda: storage.delete(replaced))
@@ -73,7 +74,7 @@ def publish_minutes(
     )
     content = render_minutes_pdf(data)
     with transaction.atomic():
-        meeting = lock_group_meeting(meeting)
+        meeting = lock_record(meeting)
         if _prepare_next_version(meeting, correction, now, notify) != data:
             raise BusinessRuleError("La réunion vient d’être modifiée : relisez-la, puis publiez à nouveau.")
         _save(meeting, content, ".pdf", correction, deletes_former, user)
@@ -89,7 +90,7 @@ def _publish_upload(
     deletes_former: bool,
     user: User | None,
 ) -> GroupMeeting:
-    meeting = lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     check_action_allowed(meeting, GroupMeetingAction.PUBLISH)
     content = b"".join(upload.chunks())
     if _is_published(meeting, content):
@@ -180,7 +181,7 @@ def delete_former_minutes(
     *, meeting: GroupMeeting, versions: Collection[int], user: User | None = None
 ) -> None:
     """Delete replaced versions and their files for good, as when one names a patient. The last one stays."""
-    meeting = lock_group_meeting(meeting)
+    meeting = lock_record(meeting)
     for document in get_former_minutes(meeting):
         if document.version in versions:
             document.delete()

@@ -5,7 +5,7 @@ Each guard is given the person's roles, so that a preview can call it for a whol
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -15,6 +15,7 @@ from association.groups.models import GroupRole, WorkingGroup
 from association.groups.services.roles import roles
 from cms.core.dated import ends_after_q
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record, lock_records
 
 if TYPE_CHECKING:
     from django.db.models import QuerySet
@@ -89,7 +90,7 @@ def check_can_move(
 @transaction.atomic
 def add_to_group(*, person: Person, group: WorkingGroup, role: str, on: date, user: User) -> None:
     """Give a role in a group, from a day, to somebody who has none there."""
-    _lock([group])
+    lock_record(group)
     row = GroupRole(group=group, person=person, role=role, start_on=on)
     check_can_join(row, get_remaining_roles(group, on).filter(person=person))
     _designate(row, user)
@@ -98,7 +99,7 @@ def add_to_group(*, person: Person, group: WorkingGroup, role: str, on: date, us
 @transaction.atomic
 def remove_from_group(*, person: Person, group: WorkingGroup, on: date, user: User) -> None:
     """End all the roles of a person in a group. `on` is their first day out of it."""
-    _lock([group])
+    lock_record(group)
     held = list(get_remaining_roles(group, on).filter(person=person))
     check_can_leave(group, held, on)
     for row in held:
@@ -110,18 +111,12 @@ def move_to_group(
     *, person: Person, source: WorkingGroup, destination: WorkingGroup, on: date, user: User
 ) -> None:
     """Take a person out of a group and into another from a day, or else change nothing."""
-    _lock([source, destination])
+    lock_records(WorkingGroup, [source.pk, destination.pk])
     held = list(get_remaining_roles(source, on).filter(person=person))
     check_can_move(source, held, destination, get_remaining_roles(destination, on).filter(person=person), on)
     remove_from_group(person=person, group=source, on=on, user=user)
     for row in build_moved_roles(held, destination, on):
         _designate(row, user)
-
-
-def _lock(groups: Iterable[WorkingGroup]) -> None:
-    """Lock groups in the order of their keys, so that two opposite moves cannot wait for each other."""
-    rows = WorkingGroup.objects.filter(pk__in=[group.pk for group in groups])
-    list(rows.select_for_update(of=("self",)).order_by("pk"))
 
 
 def _designate(row: GroupRole, user: User) -> None:

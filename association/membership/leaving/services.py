@@ -15,6 +15,7 @@ from association.membership.services import memberships
 from cms.core import audit
 from cms.core.dated import check_not_future
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from django.core.files import File
@@ -77,7 +78,7 @@ def check_takes_letter(membership: Membership) -> None:
 @transaction.atomic
 def attach_letter(*, membership: Membership, letter: File, user: User | None = None) -> None:
     """Store the scan of a letter of resignation, in place of any other. See `check_takes_letter()`."""
-    membership = memberships.lock_membership(membership)
+    membership = lock_record(membership)
     check_takes_letter(membership)
     if replaced := membership.resignation.letter:
         transaction.on_commit(partial(replaced.storage.delete, replaced.name))

@@ -32,6 +32,7 @@ from association.people.recipients import Recipient, get_billing_recipient
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.models import AuditEntry
 from cms.mail.mailbox_limits import check_mailbox_limit
 from cms.mail.services import queue_email
@@ -112,7 +113,7 @@ def give_order_number(
     Raises:
         BusinessRuleError: The dues of that year are settled, or too far ahead.
     """
-    organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
+    organisation = lock_record(organisation)
     if year not in get_order_years(organisation):
         raise BusinessRuleError(f"La cotisation {year} n’attend pas de n° d’engagement aujourd’hui.")
     values: dict[str, object] = {"service_code": service_code}

@@ -10,11 +10,12 @@ from wagtail.log_actions import log
 
 from association.membership.models import CollegePeriod, Membership, MembershipEvent, SigningLink
 from association.membership.representatives.services import representatives
-from association.membership.services.memberships import has_come_to_end, lock_membership
+from association.membership.services.memberships import has_come_to_end
 from cms.backoffice.trash.services import copy_to_trash
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_list
+from cms.core.locks import lock_record
 from cms.imports.attached_records import find_referencing_models
 
 if TYPE_CHECKING:
@@ -65,7 +66,7 @@ def delete_unused_membership(*, membership: Membership, user: User | None) -> No
     Raises:
         BusinessRuleError: The membership has been used.
     """
-    check_unused(lock_membership(membership))
+    check_unused(lock_record(membership, full=True))
     if not has_come_to_end(membership):
         representatives.end_with_membership(organisation=membership.organisation, on=today(), user=user)
     copy_to_trash(record=membership, user=user)

@@ -13,6 +13,7 @@ from association.membership.rules.founding_texts import TextKind
 from association.membership.rules.lifecycle import Status
 from association.membership.services.statuses import compute_statuses
 from cms.core import audit
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -40,7 +41,7 @@ def preview_rule_change(required_texts: Collection[str]) -> RuleChangeEffects:
 @transaction.atomic
 def change_rules(*, required_texts: list[str], user: User | None = None) -> RuleChangeEffects:
     """Save the rules and recompute the status of every membership, including those that have ended."""
-    rules = MembershipRules.objects.select_for_update(of=("self",)).get(pk=MembershipRules.load().pk)
+    rules = lock_record(MembershipRules.load())
     # A concurrent signature or admission waits for these locks, and then reads the new rules.
     memberships = list(Membership.objects.select_for_update(of=("self",)).order_by("pk"))
     before = format_text_kinds(rules.required_texts)

@@ -32,6 +32,7 @@ from association.organisations.models import Organisation, Partnership
 from cms.core import audit
 from cms.core.dated import check_not_future, ends_after_q, get_last_day, has_ended, today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from django.core.files import File
@@ -53,7 +54,7 @@ def apply_for_membership(
             instead), is closed, has an open membership or one that ends after that date, or is a partner
             (partners are not members).
     """
-    organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
+    organisation = lock_record(organisation)
     check_not_future(on, "Cette date")
     ends = list(organisation.memberships.values_list("ended_on", flat=True))
     check_can_apply(organisation, on, ends, organisation.partnerships.all())
@@ -112,7 +113,7 @@ def sign_text(
         BusinessRuleError: The membership has ended, the version is already signed, or the date is in
             the future or before the version was adopted.
     """
-    membership = lock_membership(membership)
+    membership = lock_record(membership)
     check_not_future(signed_on, "Cette date")
     check_not_ended(membership)
     if signed_on < text.adopted_on:
@@ -210,7 +211,7 @@ def merge(
 @transaction.atomic
 def withdraw_end(*, ending: MembershipEvent, user: User | None = None) -> None:
     """Take back the departure of a member, whether its day has come or not. See `check_can_resume()`."""
-    membership = lock_membership(ending.membership)
+    membership = lock_record(ending.membership)
     check_can_resume(membership)
     membership.college_periods.filter(end_on=ending.on).update(end_on=None)
     changes = {"on": [ending.on, None]}
@@ -254,7 +255,7 @@ def change_college(
     Raises:
         BusinessRuleError: `check_can_change_college()` refuses.
     """
-    membership = lock_membership(membership)
+    membership = lock_record(membership)
     check_can_change_college(membership, college, on)
     current = get_college_period(membership, on)
     end_on = current.end_on if current else membership.ended_on
@@ -290,7 +291,7 @@ def check_can_change_college(membership: Membership, college: College, on: date)
 @transaction.atomic
 def withdraw_college_change(*, period: CollegePeriod, user: User | None = None) -> None:
     """Delete a period in a college. The one that it followed goes on in its place."""
-    membership = lock_membership(period.membership)
+    membership = lock_record(period.membership)
     period = CollegePeriod.objects.select_related("college").get(pk=period.pk)
     period.delete()
     membership.college_periods.filter(end_on=period.start_on).update(end_on=period.end_on)
@@ -337,7 +338,7 @@ def _apply_event(
     A refusal ends the terms of the representatives. A departure only tells them: its life event ends their
     terms on the day, so that nothing is blocked until then.
     """
-    membership = lock_membership(membership)
+    membership = lock_record(membership)
     check_can_add_event(membership, kind, on)
     if kind in DEPARTURE_EVENTS:
         notify_of_end(membership.organisation, on)
@@ -396,15 +397,6 @@ def _add_event(
     audit.record(membership, f"membership.{kind}", user=user, data={"from": old_status}, changes=changes)
 
 
-def lock_membership(membership: Membership) -> Membership:
-    """Reload a membership and lock its row until the end of the transaction."""
-    return (
-        Membership.objects.select_for_update(of=("self",))
-        .select_related("organisation")
-        .get(pk=membership.pk)
-    )
-
-
 def check_event_allowed(membership: Membership, kind: EventKind) -> None:
     """Raise BusinessRuleError if a membership has ended, would end twice, or is in the wrong status."""
     check_not_ended(membership)
@@ -435,7 +427,7 @@ def set_territorial_network(
     *, membership: Membership, territorial_network: str, user: User | None = None
 ) -> None:
     """Record the territorial network through which a member joined. An empty name means directly."""
-    row = lock_membership(membership)
+    row = lock_record(membership)
     check_not_ended(row)
     if row.territorial_network != territorial_network:
         audit.record(

@@ -11,6 +11,7 @@ from django.utils import timezone
 from association.merging.models import Merge, PossibleDuplicate
 from association.merging.services.columns import deserialize_values, serialize_row
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -39,9 +40,7 @@ def reconsider(*, duplicate: PossibleDuplicate, user: AbstractUser) -> PossibleD
 
 @transaction.atomic
 def _decide(pair: PossibleDuplicate, state: str, user: AbstractUser) -> PossibleDuplicate:
-    duplicate = PossibleDuplicate.objects.select_for_update(of=("self",)).filter(pk=pair.pk).first()
-    if duplicate is None:
-        raise BusinessRuleError("Une des deux fiches n’existe plus.")
+    duplicate = lock_record(pair, if_missing="Une des deux fiches n’existe plus.")
     if duplicate.state == State.MERGED:
         raise BusinessRuleError("Ces deux fiches ont déjà été fusionnées.")
     duplicate.state = state

@@ -20,6 +20,7 @@ from association.merging.services.journal import ADD, DROP, revert_entries
 from cms.backoffice.link_permissions import can_view_model
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record, lock_record_or_none
 from cms.core.models import AuditEntry
 from cms.mail.corrections import collect_messages, correct_messages
 from cms.mail.models import Message
@@ -102,10 +103,8 @@ def undo(*, merge: Merge, user: User) -> Model:
     """
     mergeable = get_mergeable(merge.record_model)
     # The record is locked before the merge, in the same order as in an erasure, to avoid a deadlock.
-    locked_record = (
-        mergeable.model._base_manager.select_for_update(of=("self",)).filter(pk=merge.survivor_id).first()
-    )
-    merge = Merge.objects.select_for_update(of=("self",)).select_related("content_type").get(pk=merge.pk)
+    locked_record = lock_record_or_none(merge.survivor_id, mergeable.model._base_manager, full=True)
+    merge = lock_record(merge, Merge.objects.select_related("content_type"))
     if reasons := get_undo_blockers(merge):
         raise UndoBlockedError(reasons)
     snapshot = mergeable.snapshot(locked_record, locked_record)

@@ -10,6 +10,7 @@ from django.db import transaction
 from association.organisations.models import Organisation, Partnership
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -30,7 +31,7 @@ def check_can_absorb(organisation: Organisation, into: Organisation, on: date) -
 @transaction.atomic
 def attach_site(*, site: Organisation, into: Organisation, user: User | None) -> None:
     """Make a site depend on another legal entity."""
-    site = Organisation.objects.select_for_update(of=("self",)).get(pk=site.pk)
+    site = lock_record(site)
     audit.record(site, "wagtail.edit", user=user, changes={"parent": [str(site.parent), str(into)]})
     site.parent = into
     site.save(update_fields=["parent", "updated_at"])

@@ -9,6 +9,7 @@ from django.db import transaction
 
 from association.organisations.models import Organisation
 from cms.core import audit
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -24,7 +25,7 @@ def set_closure_dates(
     user: User | None,
 ) -> None:
     """Save the dates of an organisation's closure and suspension. None removes a date."""
-    organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
+    organisation = lock_record(organisation)
     dates = {"closed_on": closed_on, "suspended_from": suspended_from, "suspended_until": suspended_until}
     changes = {}
     for name, day in dates.items():

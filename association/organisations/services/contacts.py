@@ -9,6 +9,7 @@ from django.db import transaction
 from association.organisations.models import Organisation, OrganisationContact
 from cms.core import audit
 from cms.core.cleaners import canonical_email
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -19,7 +20,7 @@ def add_contact(
     *, organisation: Organisation, role: str, email: str, name: str = "", label: str = "", phone: str = ""
 ) -> OrganisationContact:
     """Add a contact after the others, or complete the one that has the same role and e-mail address."""
-    Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
+    lock_record(organisation)
     email = canonical_email(email)
     contacts = OrganisationContact.objects.filter(organisation=organisation)
     contact = contacts.filter(role=role, email__iexact=email).first()
@@ -57,7 +58,7 @@ def set_contact_email(*, contact: OrganisationContact, email: str, name: str, us
     The contact is deleted if its role is left without an address, if nothing names it any more, or if another
     contact already has that role and that address.
     """
-    organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=contact.organisation_id)
+    organisation = lock_record(contact.organisation_id, Organisation.objects)
     others = OrganisationContact.objects.filter(organisation=organisation).exclude(pk=contact.pk)
     contact.email = email
     contact.name = name
@@ -76,7 +77,7 @@ def set_contact_email(*, contact: OrganisationContact, email: str, name: str, us
 @transaction.atomic
 def set_general_email(*, organisation: Organisation, email: str, user: User | None) -> None:
     """Replace an organisation's own address, or remove it if `email` is ""."""
-    organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
+    organisation = lock_record(organisation)
     audit.record(organisation, "wagtail.edit", user=user, changes={"email": [organisation.email, email]})
     organisation.email = email
     organisation.save(update_fields=["email", "updated_at"])

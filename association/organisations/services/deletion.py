@@ -13,6 +13,7 @@ from association.life_events.models import LifeEvent
 from association.organisations.models import Organisation
 from cms.backoffice.trash.services import copy_to_trash
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.imports.attached_records import find_referencing_models
 
 if TYPE_CHECKING:
@@ -40,7 +41,7 @@ def delete_unused_organisation(*, organisation: Organisation, user: AbstractUser
     Raises:
         BusinessRuleError: Other records refer to it. It must be marked as closed instead.
     """
-    Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
+    lock_record(organisation, full=True)
     check_unused(organisation)
     copy_to_trash(record=organisation, user=user)
     log(organisation, "wagtail.delete", user=user, deleted=True)

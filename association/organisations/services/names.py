@@ -9,6 +9,7 @@ from django.db import transaction
 
 from association.organisations.models import Organisation
 from cms.core import audit
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -25,7 +26,7 @@ def get_name_changes(organisation: Organisation, names: Mapping[str, str]) -> di
 @transaction.atomic
 def rename_organisation(*, organisation: Organisation, names: Mapping[str, str], user: User | None) -> None:
     """Save some of NAME_FIELDS. The address of its public page stays, and so do the documents issued."""
-    organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
+    organisation = lock_record(organisation)
     if changes := get_name_changes(organisation, names):
         for field in changes:
             setattr(organisation, field, names[field])

@@ -23,6 +23,7 @@ from django.http import HttpRequest
 
 from association.people.models import User
 from cms.backoffice.views.base import AuthenticatedRequest
+from cms.core.locks import lock_record_or_none
 from cms.patches.allauth_internals import normalize_user_code, record_authentication
 from cms.security.keys import get_data_keys, make_cipher
 
@@ -85,7 +86,7 @@ def is_sign_in_still_valid(request: AuthenticatedRequest) -> bool:
     sessions, but misses a sign-in that was still in progress.
     """
     # The lock waits for any concurrent removal of a credential.
-    user = User.objects.select_for_update().filter(pk=request.user.pk).first()
+    user = lock_record_or_none(request.user.pk, User.objects, full=True)
     if user is None or not user.is_active:  # None means that the account has just been erased.
         return False
     records = get_authentication_records(request, user)

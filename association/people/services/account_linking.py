@@ -23,6 +23,7 @@ from association.people.services import account_names
 from association.people.services.email_verification import get_allauth_verified_addresses
 from association.people.services.emails import notify_former_address, send_account_notice
 from cms.core import audit, merged_records
+from cms.core.locks import lock_record
 from cms.core.models import AuditEntry
 from cms.settings.identity import PSC_PROVIDER_ID
 
@@ -48,7 +49,7 @@ def link_by_verified_address(*, user: User) -> Person | None:
 def _find_and_link(user: User) -> Person | None:
     # With no_key, a Mon espace form that has locked the person can still insert a row that references the
     # account.
-    user = User.objects.select_for_update(no_key=True).get(pk=user.pk)
+    user = lock_record(user)
     addresses = [address.lower() for address in get_allauth_verified_addresses(user)]
     if not user.is_active:
         return None

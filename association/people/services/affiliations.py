@@ -11,6 +11,7 @@ from association.people.models import Affiliation, Person, User
 from cms.core import audit
 from cms.core.dated import check_not_future, ends_after_q, has_ended, today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -78,7 +79,7 @@ def end_affiliation(*, affiliation: Affiliation, on: date, user: User | None = N
         BusinessRuleError: It has already ended by that day, or the day is not after its start.
     """
     person = Person.objects.locked(affiliation.person)
-    affiliation = Affiliation.objects.select_for_update(of=("self",)).get(pk=affiliation.pk, person=person)
+    affiliation = lock_record(affiliation, Affiliation.objects.filter(person=person))
     check_can_end(affiliation, on)
     affiliation.end_on = on
     affiliation.save(update_fields=["end_on"])
@@ -212,7 +213,7 @@ def change_affiliation(
         BusinessRuleError: Nothing changes, the affiliation has ended, or the result overlaps another one.
     """
     person = Person.objects.locked(affiliation.person)
-    affiliation = Affiliation.objects.select_for_update(of=("self",)).get(pk=affiliation.pk, person=person)
+    affiliation = lock_record(affiliation, Affiliation.objects.filter(person=person))
     changes = {name: value for name, value in changes.items() if getattr(affiliation, name) != value}
     if not changes:
         raise BusinessRuleError("Rien ne change.")
@@ -256,7 +257,7 @@ def set_main_affiliation(*, affiliation: Affiliation, user: User | None = None) 
         BusinessRuleError: The affiliation has an end date.
     """
     person = Person.objects.locked(affiliation.person)
-    affiliation = Affiliation.objects.select_for_update(of=("self",)).get(pk=affiliation.pk, person=person)
+    affiliation = lock_record(affiliation, Affiliation.objects.filter(person=person))
     if affiliation.end_on is not None:
         raise BusinessRuleError("Un poste qui se termine ne peut pas être le poste principal.")
     person.affiliations.filter(main=True, end_on=None).update(main=False)

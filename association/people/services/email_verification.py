@@ -14,6 +14,7 @@ from association.people.models import Person, PersonEmail, User
 from association.people.services.emails import add_email, notify_former_address
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.models import AuditEntry
 from cms.links.tokens import PersonalLink
 from cms.mail.mailbox_limits import check_mailbox_limit
@@ -53,7 +54,7 @@ def send_verification_link(*, email: PersonEmail) -> None:
     Raises:
         BusinessRuleError: The address needs no verification, or the daily limit is reached.
     """
-    person = Person.objects.select_for_update(of=("self",)).get(pk=email.person_id)
+    person = lock_record(email.person_id, Person.objects)
     if not email.awaits_verification:
         raise BusinessRuleError("Cette adresse n’a pas à être confirmée.")
     since = timezone.now() - timedelta(days=1)

@@ -21,6 +21,7 @@ from association.people.services.email_verification import get_sign_in_addresses
 from cms.backoffice.roles import Role
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record, lock_record_or_none
 from cms.mail.rules import to_envelope_address
 from cms.mail.services import queue_email
 from cms.security import security_log
@@ -253,11 +254,7 @@ def _lock_invitation_by_key(key: str) -> Invitation:
     if invitation:
         staff.lock_staff()  # Every staff action takes this lock first.
         # The key is checked again because resending the invitation in the meantime changes it.
-        invitation = (
-            Invitation.objects.select_for_update()
-            .filter(pk=invitation.pk, key_hash=invitation.key_hash)
-            .first()
-        )
+        invitation = lock_record_or_none(invitation, Invitation.objects.filter(key_hash=invitation.key_hash))
     if not invitation or invitation.accepted_at or invitation.revoked_at:
         raise BusinessRuleError(
             "Cette invitation n’est plus valable : demandez au réseau de vous en envoyer une autre."
@@ -267,7 +264,7 @@ def _lock_invitation_by_key(key: str) -> Invitation:
 
 def _lock_pending_invitation(invitation: Invitation) -> Invitation:
     """Lock and return the invitation, unless it is accepted or revoked. An expired one is still pending."""
-    invitation = Invitation.objects.select_for_update().get(pk=invitation.pk)
+    invitation = lock_record(invitation)
     if invitation.accepted_at:
         raise BusinessRuleError("Cette invitation a déjà été acceptée.")
     if invitation.revoked_at:

@@ -27,6 +27,7 @@ from cms.backoffice.roles import Role
 from cms.core import audit
 from cms.core.dated import ends_after_q, get_last_day, has_ended, today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record, lock_record_or_none
 from cms.mail.services import queue_email
 from cms.security import alerts, security_log
 from cms.security.models import SecurityEvent
@@ -148,7 +149,7 @@ def end_role(*, assignment: RoleAssignment, by: User, on: date | None = None) ->
     """
     on = on or today()
     user, by = lock_accounts(assignment.user, by)
-    assignment = RoleAssignment.objects.select_for_update().get(pk=assignment.pk)
+    assignment = lock_record(assignment)
     _check_can_manage(by, user)
     if on < today():
         raise BusinessRuleError("La date de fin du rôle ne peut pas être dans le passé.")
@@ -298,7 +299,7 @@ def sync_groups(*, user: User) -> bool:
     Groups that a superuser assigned manually, and that match no role assignment, are left alone.
     """
     # The lock prevents a role that is being ended concurrently from getting its group back.
-    user = User.objects.select_for_update(no_key=True).filter(pk=user.pk).first() or user
+    user = lock_record_or_none(user) or user
     expected = {Role(role).label for role in get_roles(user)}
     current = set(user.groups.filter(name__in=ROLE_BY_GROUP).values_list("name", flat=True))
     user.groups.remove(*Group.objects.filter(name__in=current - expected))

@@ -16,6 +16,7 @@ from association.privacy.services.export import count_rows_by_table
 from association.privacy.services.review import find_keys
 from association.privacy.services.subjects import build_subject, get_linked_subjects
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record, lock_record_or_none
 from cms.core.models import AuditEntry
 from cms.mail.personal_data import get_unsent_warnings
 from cms.ops.full_export import removed_data
@@ -88,9 +89,9 @@ def erase_person(
     acquire_erasure_lock()
     subject = subject or build_subject(person=person, user=user)
     if subject.user_id:
-        check_not_staff(User.objects.select_for_update(of=("self",)).get(pk=subject.user_id))
-    # This waits for any edit in progress. The stubs refuse None as a primary key, which matches no row.
-    Person.objects.select_for_update().filter(pk=subject.person_id).first()  # type: ignore[misc]
+        check_not_staff(lock_record(subject.user_id, User.objects, full=True))
+    if subject.person_id:  # This waits for any edit in progress.
+        lock_record_or_none(subject.person_id, Person.objects, full=True)
     if get_unsent_warnings(subject).exists():
         raise BusinessRuleError(
             "Un e-mail d’avertissement concernant cette fiche est en cours d’envoi : réessayez dans une "

@@ -22,6 +22,7 @@ from association.privacy.services.remaining_mentions import (
 )
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.models import AuditEntry, AuditEntryQuerySet
 from cms.mail.personal_data import erase_message_contents, get_messages_to, redact_messages
 from cms.privacy.erasure_lock import acquire_erasure_lock
@@ -75,7 +76,7 @@ def clear_histories(
     Raises:
         BusinessRuleError: The erasure has not been done, or MAX_CLEANUPS_PER_DAY is reached.
     """
-    request = ErasureRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
+    request = lock_record(request)
     check_erased(request)
     recent_runs = AuditEntry.objects.filter(
         action=AUDIT_ACTION, timestamp__gt=timezone.now() - timedelta(days=1)

@@ -28,6 +28,7 @@ from association.privacy.services.requesters import Requester
 from cms.core import audit
 from cms.core.dated import check_not_future, today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record, lock_record_or_none
 from cms.mail.services import queue_email
 from cms.privacy.erasure_lock import acquire_erasure_lock
 from cms.privacy.table_policies import Erasure, get_table_policies
@@ -45,7 +46,7 @@ def request_erasure(*, user: User) -> ErasureRequest:
     Raises:
         BusinessRuleError: The user already has a pending request, or is on the staff.
     """
-    user = User.objects.select_for_update(of=("self",)).get(pk=user.pk)
+    user = lock_record(user)
     check_not_staff(user)
     if get_pending_erasure_request(user):
         raise BusinessRuleError("Votre demande est déjà enregistrée.")
@@ -72,7 +73,7 @@ def receive_request(
     if person:
         user = person.user
     if user:  # This is the same lock as in request_erasure().
-        User.objects.select_for_update(of=("self",)).filter(pk=user.pk).first()
+        lock_record_or_none(user)
     if person:
         person = Person.objects.locked(person)
         user = person.user
@@ -219,7 +220,7 @@ def check_has_mentions(request: ErasureRequest) -> None:
 @transaction.atomic
 def dismiss_mentions(*, request: ErasureRequest, user: User) -> None:
     """Record that the mentions still found may stay, as a namesake's. A later search may list them again."""
-    request = ErasureRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
+    request = lock_record(request)
     check_has_mentions(request)
     for entry in (request.remaining_mentions or {}).values():
         entry["is_dismissed"] = entry.get("is_still_found", True)
@@ -249,7 +250,7 @@ def check_pending(request: ErasureRequest) -> None:
 
 
 def _lock_pending_request(request: ErasureRequest) -> ErasureRequest:
-    request = ErasureRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
+    request = lock_record(request)
     check_pending(request)
     return request
 

@@ -12,6 +12,7 @@ from association.correspondence.models import Correspondence
 from association.privacy.models import ErasureRequest
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.mail.models import Attachment, get_reference
 from cms.privacy.table_policies import get_table_policies
 
@@ -60,7 +61,7 @@ def check_has_files(request: ErasureRequest) -> None:
 @transaction.atomic
 def delete_files(*, request: ErasureRequest, attachments: Collection[Attachment], user: User) -> None:
     """Delete some of the files that a request lists. Their messages and letters stay."""
-    request = ErasureRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
+    request = lock_record(request)
     check_has_files(request)
     get_listed_files(request).filter(pk__in=[file.pk for file in attachments]).delete()
     mentions = dict(request.remaining_mentions or {})

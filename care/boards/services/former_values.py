@@ -14,6 +14,7 @@ from care.models import CentreAttachment, Entry, FormerValue, TumorBoard
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -83,7 +84,7 @@ def forget_former_values(
     *, board: TumorBoard, mistakes: Iterable[FormerValue], user: User | None = None
 ) -> None:
     """Delete former values that were mistakes. The value that followed each then applies to its time too."""
-    Entry.objects.select_for_update(of=("self",), no_key=True).get(pk=board.pk)
+    lock_record(board, Entry.objects)
     check_has_former_values(board)
     forgotten = board.former_values.filter(pk__in=[mistake.pk for mistake in mistakes])
     description = " ; ".join(map(str, forgotten))

@@ -24,6 +24,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
+from cms.core.locks import lock_record
 from cms.mail.services import queue_email
 from cms.security.rate_limits import is_rate_limited
 
@@ -398,7 +399,7 @@ def check_board_is_open(board: TumorBoard) -> None:
 
 
 def _lock_board(board_id: int) -> TumorBoard:
-    board = Entry.objects.select_for_update(of=("self",), no_key=True).get(pk=board_id).tumorboard
+    board = lock_record(board_id, Entry.objects).tumorboard
     check_board_is_open(board)
     return board
 

@@ -30,6 +30,7 @@ from care.models import Change, DirectorySettings, Entry, TumorBoard
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -43,7 +44,7 @@ MAX_DRAFTS_PER_FACILITY = 100
 
 def lock_entry[EntryT: Entry](entry: EntryT) -> EntryT:
     """Lock an entry until the end of the transaction and return it reloaded, as its subclass."""
-    return cast(EntryT, Entry.objects.select_for_update(of=("self",), no_key=True).get(pk=entry.pk).specific)
+    return cast(EntryT, lock_record(entry, Entry.objects).specific)
 
 
 def make_entry_slug(title: str, organisation: Organisation | None) -> str:
@@ -79,8 +80,8 @@ def create_entry(
         BusinessRuleError: The organisation has an open entry with this title or, unless `checked`, too many
             drafts.
     """
-    organisations = Organisation.objects.select_for_update(of=("self",), no_key=True)
-    organisation = organisations.get(pk=values["organisation"]) if values["organisation"] else None
+    organisation_id = values["organisation"]
+    organisation = lock_record(organisation_id, Organisation.objects) if organisation_id else None
     namesakes = model.objects.running().filter(organisation=organisation, title__iexact=values["title"])
     if organisation and namesakes.exists():
         raise BusinessRuleError(f"« {values['title']} » existe déjà pour {organisation}.")

@@ -11,6 +11,7 @@ from care.models import Entry, ErrorReport
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.mail.services import queue_email
 
 if TYPE_CHECKING:
@@ -49,7 +50,7 @@ def answer_report(*, report: ErrorReport, answer: str, user: User | None = None)
     Raises:
         BusinessRuleError: The report is already answered.
     """
-    report = ErrorReport.objects.select_for_update(of=("self",)).get(pk=report.pk)
+    report = lock_record(report)
     check_unanswered(report)
     report.answer = answer
     report.answered_on = today()

@@ -21,6 +21,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -28,7 +29,7 @@ if TYPE_CHECKING:
 
 def lock_trial_list() -> None:
     """Make whoever else creates trials wait for this transaction, so that none is created twice."""
-    DirectorySettings.objects.select_for_update().get(pk=DirectorySettings.load().pk)
+    lock_record(DirectorySettings.load())
 
 
 def lock_trials(pks: Collection[int]) -> dict[int, Trial]:

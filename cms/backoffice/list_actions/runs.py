@@ -29,6 +29,7 @@ from cms.backoffice.list_actions.registry import ListAction, Target, find_list_a
 from cms.backoffice.models import ListActionLine, ListActionRun, SavedList
 from cms.backoffice.saved_lists.opening import open_list
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record_or_none
 from cms.ops.jobs.recovery import RecoveryOutcome, on_recovery, resumable
 
 if TYPE_CHECKING:
@@ -219,7 +220,7 @@ def _finish(run: ListActionRun, action: ListAction) -> None:
     keys = cast(list[int], list(run.lines.exclude(state=State.LEFT_OUT).values_list("key", flat=True)))
     file = action.build_file(keys) if keys else None
     with transaction.atomic():
-        locked = ListActionRun.objects.select_for_update().filter(pk=run.pk, finished_at=None).first()
+        locked = lock_record_or_none(run, ListActionRun.objects.filter(finished_at=None))
         if locked is None:
             return
         if file:

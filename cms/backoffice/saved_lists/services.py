@@ -11,6 +11,7 @@ from cms.backoffice.saved_lists.opening import build_list_view, open_list
 from cms.backoffice.saved_lists.uses import get_uses
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_list
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -84,9 +85,8 @@ def check_unused(saved_list: SavedList) -> None:
 
 def _lock(saved_list: SavedList, user: User) -> SavedList:
     """Return the list as it is now, or raise BusinessRuleError if the user may not change it."""
-    current = SavedList.objects.visible_to(user).select_for_update().filter(pk=saved_list.pk).first()
-    if current is None:
-        raise BusinessRuleError("Cette liste vient d’être supprimée ou rendue privée.")
+    message = "Cette liste vient d’être supprimée ou rendue privée."
+    current = lock_record(saved_list, SavedList.objects.visible_to(user), full=True, if_missing=message)
     build_list_view(current, user)
     if not all(user.has_perm(use.permission) for use in get_uses(current)):
         raise BusinessRuleError(

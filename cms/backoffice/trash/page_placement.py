@@ -9,6 +9,7 @@ from django.dispatch import Signal
 from wagtail.models import Page
 
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.page_addresses import find_free_slug
 from cms.patches.wagtail_internals import get_next_sibling_path
 
@@ -50,7 +51,7 @@ def place_in_tree(
     Raises:
         BusinessRuleError: No former ancestor can hold the page, or the user cannot add a page there.
     """
-    parent = Page.objects.select_for_update().get(pk=find_restore_parent(model, ancestor_ids).pk)
+    parent = lock_record(find_restore_parent(model, ancestor_ids), Page.objects)
     permissions = parent.permissions_for_user(user)
     if not permissions.can_add_subpage():
         raise BusinessRuleError(f"Vous ne pouvez pas ajouter de page dans « {parent} ».")

@@ -22,6 +22,7 @@ from cms.backoffice.models import DeletedFile, DeletedRecord
 from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.backoffice.trash import page_placement, snapshot
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.removed_models import get_field_names
 
 if TYPE_CHECKING:
@@ -171,9 +172,7 @@ def restore(*, record: DeletedRecord, user: AbstractUser | None) -> Model:
     Raises:
         BusinessRuleError: The item cannot be restored. It then stays in the trash.
     """
-    trash_item = DeletedRecord.objects.select_for_update().filter(pk=record.pk).first()
-    if trash_item is None:
-        raise BusinessRuleError("Cet élément n’est plus dans la corbeille.")
+    trash_item = lock_record(record, if_missing="Cet élément n’est plus dans la corbeille.")
     model = cast(type[Model], trash_item.content_type.model_class())
     key = model._meta.pk.to_python(trash_item.object_id)
     may_publish = False

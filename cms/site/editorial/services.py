@@ -20,6 +20,7 @@ from cms.backoffice.roles import sync_roles
 from cms.core import audit
 from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.mail.services import queue_email
 from cms.reminders import get_reminder_number
 from cms.site.editorial import crisis_kit
@@ -69,7 +70,7 @@ def start_crisis(*, crisis: Crisis, user: AbstractUser, announcement: Announceme
     Raises:
         BusinessRuleError: The crisis has already started, another one is on, or a part rejects it.
     """
-    crisis = _lock_crisis(crisis)
+    crisis = lock_record(crisis)
     check_prepared(crisis)
     if Crisis.objects.filter(state=Crisis.State.ON).exists():
         raise BusinessRuleError(OTHER_CRISIS_MESSAGE)
@@ -99,7 +100,7 @@ def update_crisis(
     Raises:
         BusinessRuleError: The crisis is not on, it was updated meanwhile, or a part rejects the update.
     """
-    crisis = _lock_crisis(crisis)
+    crisis = lock_record(crisis)
     check_in_progress(crisis)
     if seen_version != crisis.version:
         raise BusinessRuleError("Cette crise vient d’être mise à jour : consultez sa dernière version.")
@@ -126,7 +127,7 @@ def end_crisis(*, crisis: Crisis, user: AbstractUser) -> Crisis:
     Raises:
         BusinessRuleError: The crisis is not on, or a part rejects the change.
     """
-    crisis = _lock_crisis(crisis)
+    crisis = lock_record(crisis)
     check_in_progress(crisis)
     crisis.state = Crisis.State.OVER
     crisis.ended_at = timezone.now()
@@ -173,10 +174,6 @@ def send_crisis_reminder(on: date | None = None) -> Message | None:
 def _get_reminder_recipient(*candidates: AbstractUser | None) -> AbstractUser | None:
     """Return the first of the users who has back-office access."""
     return next((user for user in candidates if getattr(user, "works_in_back_office", False)), None)
-
-
-def _lock_crisis(crisis: Crisis) -> Crisis:
-    return Crisis.objects.select_for_update(of=("self",)).select_related("page").get(pk=crisis.pk)
 
 
 def check_prepared(crisis: Crisis) -> None:
@@ -340,7 +337,7 @@ def set_publishing_rules(*, reviewed_by: str, user: AbstractUser | None = None) 
     Args:
         reviewed_by: A value of PublishingRules.Reviewer.
     """
-    rules = PublishingRules.objects.select_for_update().get(pk=PublishingRules.load().pk)
+    rules = lock_record(PublishingRules.load())
     before = rules.get_reviewed_by_display()
     rules.reviewed_by = reviewed_by
     rules.save()

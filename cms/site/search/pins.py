@@ -17,6 +17,7 @@ from wagtail.search.utils import MAX_QUERY_STRING_LENGTH
 
 from cms.core import audit, shared_cache
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.words import tokenize_text
 from cms.site.search.models import FailedSearch, SearchEntry, SearchSettings
 from cms.site.search.page_source import PAGE_SEARCH_SOURCE
@@ -122,7 +123,7 @@ def pin_result(*, text: str, entry: SearchEntry, user: AbstractUser) -> None:
     if not key:
         raise BusinessRuleError("Écrivez au moins un mot dans la recherche des visiteurs.")
     # A query is kept when its pin goes, because a page that comes back from the trash brings its pins.
-    query = Query.objects.select_for_update().get(pk=Query.get(key).pk)
+    query = lock_record(Query.get(key))
     query.editors_picks.all().delete()
     page_id, url = _get_target(entry)
     SearchPromotion.objects.create(query=query, page_id=page_id, external_link_url=url, description=text)

@@ -17,6 +17,7 @@ from django.db import connection, transaction
 from django.utils import timezone
 from wagtail.models import Page
 
+from cms.core.locks import lock_record_or_none
 from cms.site.pages.layout.navigation import filter_public_pages
 from cms.site.search.failed_searches import add_failed_searches, clean_failed_search
 from cms.site.traffic import buffer
@@ -78,8 +79,8 @@ def _load_next_chunk(path: Path) -> int:
 
 def _lock_progress(path: Path) -> BufferFile | None:
     """Lock and return the BufferFile row of a file, or None if another reader has just deleted it."""
-    BufferFile.objects.get_or_create(name=path.name)
-    return BufferFile.objects.select_for_update(of=("self",)).filter(name=path.name).first()
+    progress, _ = BufferFile.objects.get_or_create(name=path.name)
+    return lock_record_or_none(progress)
 
 
 def count_lines(lines: Iterable[bytes]) -> None:

@@ -22,6 +22,7 @@ from django.core.cache import caches
 from django.db import transaction
 from django.utils import timezone
 
+from cms.core.locks import lock_record
 from cms.site.traffic import buffer, rules
 from cms.site.traffic.models import MonthlyVisitors
 from cms.site.traffic.rules import truncate_ip_address
@@ -135,8 +136,8 @@ def merge_estimates() -> None:
 
 @transaction.atomic
 def _merge(month: date, sketch: bytes, *, is_over: bool) -> None:
-    MonthlyVisitors.objects.get_or_create(month=month)
-    row = MonthlyVisitors.objects.select_for_update(of=("self",)).get(month=month)
+    row, _ = MonthlyVisitors.objects.get_or_create(month=month)
+    row = lock_record(row)
     if row.is_closed:
         return
     merged = rules.merge_sketches(

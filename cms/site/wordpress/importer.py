@@ -33,6 +33,7 @@ from wagtail.utils.file import hash_filelike
 
 from cms.backoffice.file_types import CORRUPT_ARCHIVE_ERRORS
 from cms.core.cleaners import MAX_URL_LENGTH, fold_text, normalize_line
+from cms.core.locks import lock_record
 from cms.core.page_addresses import find_free_slug, is_view_path
 from cms.site.pages.images.image_uploads import SafeImageField
 from cms.site.pages.models import (
@@ -254,7 +255,7 @@ class Importer:
             page = (
                 NewsPage(category=self.get_category(post)) if post.type == "post" else self.make_event(post)
             )
-        parent = Page.objects.select_for_update(of=("self",)).get(pk=parent.pk)
+        parent = lock_record(parent, Page.objects)
         slug = slugify(fold_text(post.slug or post.title))[:200] or f"page-{post.id}"
         page.slug = find_free_slug(parent, slug)
         page.title = post.title

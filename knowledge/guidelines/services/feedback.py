@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.mail.services import queue_email
 from knowledge.guidelines.services import recipients
 from knowledge.models import GuidelineFeedback, GuidelinePage
@@ -71,7 +72,7 @@ def mark_feedback_handled(
     Raises:
         BusinessRuleError: The feedback has already been handled.
     """
-    opinion = GuidelineFeedback.objects.select_for_update(of=("self",)).get(pk=opinion.pk)
+    opinion = lock_record(opinion)
     check_not_handled(opinion)
     opinion.handled_at = timezone.now()
     opinion.handled_by = user

@@ -7,6 +7,7 @@ from django.conf import settings
 from django.db import transaction
 
 from cms.core.dated import today
+from cms.core.locks import lock_record
 from cms.mail.services import queue_email
 from cms.reminders import get_due_reminder
 from knowledge.guidelines.models.versions import GuidelineLifecycle
@@ -30,7 +31,7 @@ def send_revision_reminders(on: date | None = None) -> int:
 
 @transaction.atomic
 def _send_revision_reminder(lifecycle_id: int, on: date) -> bool:
-    lifecycle = GuidelineLifecycle.objects.select_for_update(of=("self",)).get(pk=lifecycle_id)
+    lifecycle = lock_record(lifecycle_id, GuidelineLifecycle.objects)
     if lifecycle.state != State.PUBLISHED or lifecycle.current_version is None:
         return False
     version = lifecycle.current_version

@@ -11,6 +11,7 @@ from django.db.models import Exists, OuterRef, Q
 from django.utils import timezone
 
 from association.people.models import Consent, ConsentPurpose, Person, PersonEmail, User
+from cms.core.locks import lock_record
 from newsletter.audiences.models import (
     ONLY_ACCEPTS,
     REFUSED_CONSENT,
@@ -74,7 +75,7 @@ def record_preference(
     if newsletter is None and is_subscribed:
         raise ValueError("one subscribes to a newsletter, not to all")
     subscriber = resolve_subscriber(subscriber)
-    type(subscriber).objects.select_for_update(of=("self",)).get(pk=subscriber.pk)
+    lock_record(subscriber)
     if isinstance(subscriber, Person):
         contacts = Contact.objects.owned_by(subscriber).values("pk")
         SubscriptionPreference.objects.filter(contact__in=contacts).update(person=subscriber, contact=None)

@@ -4,6 +4,7 @@ from django.db import transaction
 from django.dispatch import receiver
 from django.utils import timezone
 
+from cms.core.locks import lock_record_or_none
 from cms.mail.bounce_reports import MAX_SOFT_BOUNCES, OBJECTION_KINDS, BounceKind
 from cms.mail.bounces import address_reported
 from newsletter.audiences.models import SubscriptionPreference, Suppression
@@ -37,7 +38,7 @@ def record_delivery_bounce(*, delivery: int, kind: BounceKind, status: str = "")
     Returns:
         The bounce, or None if the delivery no longer exists.
     """
-    row = Delivery.objects.select_for_update(of=("self",)).filter(pk=delivery).first()
+    row = lock_record_or_none(delivery, Delivery.objects)
     if row is None:
         return None
     bounce, created = Bounce.objects.get_or_create(

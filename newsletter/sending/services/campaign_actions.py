@@ -11,9 +11,11 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 from django.utils.text import Truncator
+from wagtail.models import Page
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from newsletter.issues.email import sign_email_files
 from newsletter.issues.models import IssuePage
 from newsletter.sending.models import Campaign, Delivery
@@ -89,7 +91,8 @@ def release_campaign(campaign: Campaign) -> None:
     Raises:
         BusinessRuleError: The issue was withdrawn from the site, or fails a preflight check.
     """
-    issue = IssuePage.objects.select_for_update().get(pk=campaign.issue_id)
+    lock_record(campaign.issue_id, Page.objects)
+    issue = IssuePage.objects.get(pk=campaign.issue_id)
     if not campaign.released_at and not issue.newsletter.has_public_form:
         campaign.is_public = False  # The newsletter may have been closed since the sending was confirmed.
     _check_not_withdrawn(campaign, issue)
@@ -160,7 +163,7 @@ def apply_campaign_action(
     Raises:
         BusinessRuleError: The state does not allow the action, or the issue cannot be released.
     """
-    campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
+    campaign = lock_record(campaign, full=True)
     check_action_allowed(campaign, action)
     if action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE):
         _check_not_withdrawn(campaign, campaign.issue)
@@ -206,7 +209,7 @@ def send_to_all_now(*, campaign: Campaign, user: User | None = None) -> Campaign
     Raises:
         BusinessRuleError: The campaign is not in its first batch.
     """
-    campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
+    campaign = lock_record(campaign)
     check_in_first_batch(campaign)
     campaign.remaining_start_at = timezone.now()
     campaign.save(update_fields=["remaining_start_at"])

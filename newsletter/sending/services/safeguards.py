@@ -11,6 +11,7 @@ from django.utils import timezone
 from association.people.models import Person, PersonEmail
 from association.people.services.staff_recipients import get_staff_emails
 from cms.core import audit
+from cms.core.locks import lock_record
 from cms.mail.bounce_reports import BounceKind
 from cms.mail.services import queue_email
 from newsletter.audiences.models import Contact
@@ -55,7 +56,7 @@ def pause_failing_campaigns(campaign_ids: Iterable[int]) -> None:
 @transaction.atomic
 def pause_automatically(campaign: Campaign, reason: str) -> None:
     """Pause a running campaign, and notify the user who approved it."""
-    campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
+    campaign = lock_record(campaign)
     if campaign.state != Campaign.State.SENDING:
         return
     campaign.state = Campaign.State.PAUSED

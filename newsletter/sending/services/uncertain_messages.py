@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from newsletter.sending.models import Campaign, Delivery
 from newsletter.sending.services.campaign_actions import start_campaign
 
@@ -35,7 +36,7 @@ def resolve_uncertain_deliveries(*, campaign: Campaign, resend: bool, user: User
     Raises:
         BusinessRuleError: The campaign is not settling, or cannot start.
     """
-    campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
+    campaign = lock_record(campaign, full=True)
     check_settling(campaign)
     if not campaign.released_at:  # A restore undid the start of a scheduled campaign.
         start_campaign(campaign)

@@ -18,6 +18,7 @@ from association.people.recipients import Recipient
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.core.pacing import pace
 from cms.mail.models import Message, State
 from cms.mail.services import AttachmentFile, queue_email
@@ -27,7 +28,7 @@ from observatory.models import (
     EditionDelivery,
     ObservatoryPage,
 )
-from observatory.reports.services.editions import check_is_published, lock_edition
+from observatory.reports.services.editions import check_is_published
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -90,7 +91,7 @@ def send_edition(
         BusinessRuleError: The edition is unpublished or replaced, the observatory page is unpublished, or no
             recipient is left.
     """
-    edition = lock_edition(edition)
+    edition = lock_record(edition, Edition.objects.with_superseded())
     check_can_send(edition)
     if not ObservatoryPage.address():
         raise BusinessRuleError(

@@ -15,6 +15,7 @@ from association.governance.models import Body, Resolution
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.documents.services import add_version
 from observatory.document_kinds import EDITION
 from observatory.models import (
@@ -119,11 +120,6 @@ def get_eligible_resolutions(edition: Edition) -> QuerySet[Resolution]:
     )
 
 
-def lock_edition(edition: Edition) -> Edition:
-    """Lock an edition until the end of the transaction, and return it reloaded with `superseded`."""
-    return Edition.objects.with_superseded().select_for_update(of=("self",), no_key=True).get(pk=edition.pk)
-
-
 def check_is_report(edition: Edition) -> None:
     """Raise BusinessRuleError for a dashboard, which is not put to a vote."""
     if edition.kind != Edition.Kind.REPORT:
@@ -148,7 +144,7 @@ def approve_edition(*, edition: Edition, resolution: Resolution | None, user: Us
 
     The PDF gains the date of approval, unless it is published or was sent.
     """
-    edition = lock_edition(edition)
+    edition = lock_record(edition, Edition.objects.with_superseded())
     check_is_report(edition)
     previous = edition.resolution
     edition.resolution = resolution
@@ -162,7 +158,7 @@ def approve_edition(*, edition: Edition, resolution: Resolution | None, user: Us
 def set_published(*, edition: Edition, published: bool, user: User | None = None) -> None:
     """Publish an edition that no later one has replaced, or withdraw a published one from the site."""
     check = check_can_publish if published else check_is_published
-    check(lock_edition(edition))
+    check(lock_record(edition, Edition.objects.with_superseded()))
     edition.published_on = today() if published else None
     edition.save(update_fields=["published_on"])
     audit.record(

@@ -15,6 +15,7 @@ from django.utils import timezone
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.mail.services import queue_email
 from observatory.indicators.models import Topic
 from observatory.indicators.services import install_default_indicators
@@ -89,7 +90,7 @@ def _add_standard_chapters(report: Report) -> None:
 
 def _lock_plan(report: Report) -> list[Chapter]:
     """Lock a report until the end of the transaction, and return all its chapters in their order."""
-    Report.objects.select_for_update(of=("self",), no_key=True).get(pk=report.pk)
+    lock_record(report)
     return list(Chapter.objects.filter(report=report))
 
 
@@ -156,7 +157,7 @@ def save_chapter(
     Args:
         **assignment: `owner` and `due_on`.
     """
-    chapter = Chapter.objects.select_for_update(of=("self",)).get(pk=chapter.pk)
+    chapter = lock_record(chapter)
     stored_text = chapter.text
     stored_version = get_chapter_digest(chapter)
     chapter.text = text

@@ -20,6 +20,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, apply_to_each
 from cms.core.french import format_count, format_list, french_date
+from cms.core.locks import lock_record
 from training.billing.content import (
     build_document_content,
     describe_activity_declaration,
@@ -307,7 +308,7 @@ def accept_document(
         BusinessRuleError: The document is already accepted, or is a quote that had expired on that day.
     """
     on = on or today()
-    document = BillingDocument.objects.select_for_update(of=("self",)).get(pk=document.pk)
+    document = lock_record(document)
     check_not_accepted(document)
     if not document.awaits_agreement(on):
         raise BusinessRuleError(f"« {document} » n’est plus valable.")
@@ -352,7 +353,7 @@ def attach_signed_copy(
         BusinessRuleError: The document is not accepted yet, or already has a signed copy. That copy binds the
             payer, so it is never replaced.
     """
-    document = BillingDocument.objects.select_for_update(of=("self",)).get(pk=document.pk)
+    document = lock_record(document)
     if not document.lacks_signed_copy:
         raise BusinessRuleError(
             f"Impossible de joindre le fichier : « {document} » a déjà un exemplaire signé ou n’a pas encore "

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, cast
 from django.utils import timezone
 
 from cms.core import audit
+from cms.core.locks import lock_record
 from training.catalogue.availability import get_seats_on_sale
 from training.catalogue.models import CourseSession
 from training.registration.rules.lifecycle import State
@@ -29,7 +30,7 @@ def lock_session(session_id: int) -> CourseSession:
     The lock is FOR NO KEY UPDATE. A full lock would block the commit of a transaction that has locked one of
     the session's registrations in order to send an e-mail.
     """
-    return CourseSession.objects.select_for_update(of=("self",), no_key=True).get(pk=session_id)
+    return lock_record(session_id, CourseSession.objects)
 
 
 def is_online(session: CourseSession) -> bool:

@@ -12,6 +12,7 @@ from django.db import transaction
 
 from association.organisations.models import Organisation
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from training.catalogue.availability import get_usual_ticket_type
 from training.catalogue.models import Course, CourseSession, TicketType
 from training.registration.models import Registration
@@ -29,7 +30,7 @@ def ensure_ticket_types(session: CourseSession) -> None:
     """
     if not session.is_hybrid or session.has_ended():
         return
-    course = Course.objects.select_for_update(no_key=True).get(pk=session.course_id)
+    course = lock_record(session.course_id, Course.objects)
     if not course.ticket_types.filter(is_remote=True).exists():
         course.ticket_types.filter(label__icontains="distanc").update(is_remote=True)
     existing = list(course.ticket_types.all())

@@ -27,6 +27,7 @@ from cms.core import audit
 from cms.core.dated import ends_after_q, has_ended, today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import elide
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -203,7 +204,7 @@ class MandateService(TermService[Mandate, Seat]):
             BusinessRuleError: The seat is already closed by that date, or the seat or one of its mandates
                 starts on or after it.
         """
-        seat = self._lock(seat)
+        seat = lock_record(seat)
         if has_ended(seat, on):
             raise BusinessRuleError(f"Ce siège est supprimé depuis le {seat.end_on:%d/%m/%Y}.")
         if on <= seat.start_on:

@@ -18,6 +18,7 @@ from association.membership.models import College
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -46,7 +47,7 @@ def create_seats(
     Raises:
         BusinessRuleError: `check_takes_seats()` refuses the body, or no seat is requested.
     """
-    body = Body.objects.select_for_update().get(pk=body.pk)
+    body = lock_record(body)
     check_takes_seats(body)
     if not any(numbers.values()):
         raise BusinessRuleError("Indiquez un nombre de sièges pour au moins un collège.")
@@ -100,7 +101,7 @@ def convert_terms(*, body: Body, user: User | None = None) -> None:
 
     Those that have just lapsed, and were not replaced, are revived. Nobody is e-mailed.
     """
-    Body.objects.select_for_update().get(pk=body.pk)
+    lock_record(body)
     for row, end in get_term_conversions(body).items():
         mandates.correct(row=row, end_on=None, end_reason="", renewal_year=end.renewal_year, user=user)
 
@@ -120,7 +121,7 @@ def appoint_people(
     Raises:
         BusinessRuleError: No seat is given, or a mandate or an office is refused. The message names the seat.
     """
-    Body.objects.select_for_update().get(pk=body.pk)
+    lock_record(body)
     if not people:
         raise BusinessRuleError("Indiquez qui est nommé à au moins un siège.")
     with notify_on_mandate_change(*people), mandates.offices_follow(user):

@@ -27,6 +27,7 @@ from association.organisations.models import OrganisationType
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, check_length
 from cms.core.french import french_date
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -123,7 +124,7 @@ def draft_rules(*, body: Body, user: User | None = None) -> RuleSet:
     Raises:
         BusinessRuleError: The body already has a draft.
     """
-    body = Body.objects.select_for_update(of=("self",)).get(pk=body.pk)
+    body = lock_record(body)
     if body.rule_sets.filter(effective_on=None).exists():
         raise BusinessRuleError("Une version est déjà en préparation pour cette instance.")
     last = body.rule_sets.order_by("-effective_on").first()
@@ -289,7 +290,7 @@ def check_is_unused(rule_set: RuleSet) -> None:
 
 def _lock_rule_set(rule_set: RuleSet, seen_as: str | None = None) -> RuleSet:
     """Lock the body, and the meetings that could be called meanwhile, then return the rule set, reloaded."""
-    Body.objects.select_for_update(of=("self",)).get(pk=rule_set.body_id)
+    lock_record(rule_set.body_id, Body.objects, full=True)
     list(
         Meeting.objects.filter(rule_set=rule_set.pk, state=Meeting.State.DRAFT).select_for_update(
             of=("self",)

@@ -9,6 +9,7 @@ from django.db import transaction
 from association.governance.models import Body, ItemKind, Meeting, RuleSet, UsualItem
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -27,7 +28,7 @@ def save_usual_agenda(*, meeting: Meeting, user: User | None = None) -> Body:
         BusinessRuleError: Nothing changes, or the speaking slot for patients' associations is missing in a
             body whose rules require one.
     """
-    body = Body.objects.select_for_update(of=("self",)).get(pk=meeting.body_id)
+    body = lock_record(meeting.body_id, Body.objects)
     items = list(meeting.items.values(*AGENDA_ITEM_FIELDS))
     rules = RuleSet.objects.filter(body=body).in_force().first()
     if rules and rules.speaking_slot and not any(item["kind"] == ItemKind.PATIENTS for item in items):

@@ -15,6 +15,7 @@ from association.governance.meetings.rules.meetings import (
 from association.governance.models import Ballot, Meeting, WrittenVote
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -30,7 +31,7 @@ def lock_meeting(meeting: Meeting, action: MeetingAction | None = None) -> Meeti
     Raises:
         BusinessRuleError: `action` is given and the state of the meeting does not allow it.
     """
-    row = Meeting.objects.select_for_update().get(pk=meeting.pk)
+    row = lock_record(meeting, full=True)
     if action is not None:
         check_action_allowed(row, action)
     return row

@@ -41,6 +41,7 @@ from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services.results import apply_result
 from association.membership.models import College
 from cms.core.errors import BusinessRuleError, check_length
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -418,10 +419,10 @@ def lock_ballot(ballot: Ballot, action: MeetingAction = MeetingAction.RUN) -> Ba
     """
     lock_meeting(ballot.resolution.item.meeting, action)
     list(Elector.objects.select_for_update().filter(ballot=ballot).order_by("pk").values_list("pk"))
-    ballots = Ballot.objects.select_for_update(of=("self",)).select_related(
+    ballots = Ballot.objects.select_related(
         "resolution__item__meeting__rule_set__body", "resolution__item__meeting__body"
     )
-    return ballots.get(pk=ballot.pk)
+    return lock_record(ballot, ballots, full=True)
 
 
 def _check_can_open(meeting: Meeting, resolution: Resolution, secret: bool) -> None:

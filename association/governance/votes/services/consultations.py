@@ -51,6 +51,7 @@ from association.governance.votes.services.written_votes import get_texts_to_vot
 from association.meetings.schedule import make_datetime_range
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
+from cms.core.locks import lock_record
 from cms.core.models import AuditEntry
 
 if TYPE_CHECKING:
@@ -93,7 +94,7 @@ def start_consultation(
     """
     if last_day < timezone.localdate():
         raise BusinessRuleError("La date limite est déjà passée.")
-    Body.objects.select_for_update(of=("self",)).get(pk=body.pk)  # A double click waits here.
+    lock_record(body)  # A double click waits here.
     if get_open_consultations().filter(body=body, title=title).exists():
         raise BusinessRuleError(f"La consultation « {title} » est déjà en cours.")
     meeting = Meeting(body=body, title=title, is_consultation=True, mode=Meeting.Mode.REMOTE, created_by=user)

@@ -28,6 +28,7 @@ from association.membership.models import College, Due, DuesRate, Membership
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.french import ZERO_EUROS, euros
+from cms.core.locks import lock_record
 
 if TYPE_CHECKING:
     from association.membership.querysets import MembershipQuerySet
@@ -571,6 +572,6 @@ def lock_preparation() -> None:
 
 def lock_due(due: Due) -> Due:
     """Lock a due and its invoice until the end of the transaction, and reload it through with_balance()."""
-    if invoice := Due.objects.select_for_update(of=("self",)).get(pk=due.pk).invoice:
+    if invoice := lock_record(due, full=True).invoice:
         lock_invoices([invoice])
     return Due.objects.with_balance().select_related("membership__organisation", "college").get(pk=due.pk)

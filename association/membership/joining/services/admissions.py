@@ -21,6 +21,7 @@ from association.membership.services import memberships
 from association.people.organisation_links import send_copies
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, get_refusal
+from cms.core.locks import lock_record
 from cms.mail.models import Message
 from cms.mail.services import queue_email
 
@@ -128,7 +129,7 @@ def welcome(
     Raises:
         BusinessRuleError: The membership is neither admitted nor active, or its dues cannot be called.
     """
-    membership = memberships.lock_membership(membership)
+    membership = lock_record(membership)
     check_can_welcome(membership)
     if send_email and get_welcome_email(membership):
         if membership.status == Status.ADMITTED:

@@ -23,11 +23,12 @@ from association.membership.models import (
 )
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
-from association.membership.services.memberships import has_come_to_end, lock_membership, sign_text
+from association.membership.services.memberships import has_come_to_end, sign_text
 from association.people.models import Person, PersonEmail, User
 from association.people.organisation_links import send_copies
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.documents.services import store_document
 from cms.links.tokens import PersonalLink
 from cms.mail.services import queue_email
@@ -182,7 +183,7 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
         BusinessRuleError: The membership is not awaiting signatures, there is no text to sign, or no e-mail
             address is known.
     """
-    membership = lock_membership(membership)
+    membership = lock_record(membership)
     recipient = check_can_send_link(membership)
     now = timezone.now()
     membership.signing_links.filter(campaign=None, revoked_at=None).update(revoked_at=now)

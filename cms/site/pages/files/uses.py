@@ -15,6 +15,7 @@ from django.db.models.signals import post_delete, post_save
 from django.dispatch import Signal
 from wagtail.models import Page
 
+from cms.core.locks import lock_record_or_none
 from cms.site.pages.files.references import FileKey, find_files
 from cms.site.pages.link_extraction import FILE_KINDS
 from cms.site.pages.models import FileUse
@@ -85,7 +86,7 @@ def rebuild_index() -> None:
 
 @transaction.atomic(savepoint=False)
 def _index_stored_record(source: FileSource, pk: int) -> None:
-    if record := source.model._base_manager.select_for_update(of=("self",)).filter(pk=pk).first():
+    if record := lock_record_or_none(pk, source.model._base_manager):
         _index_record(source, record.specific if isinstance(record, Page) else record)
 
 

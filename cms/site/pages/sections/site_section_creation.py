@@ -11,6 +11,7 @@ from wagtail.models import Page
 
 from cms.core.distribution import MANAGE_COMMAND
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.site.pages.sections import site_sections
 
 if TYPE_CHECKING:
@@ -40,7 +41,7 @@ def create_missing_sections(*, names: Collection[str], user: AbstractUser | None
     if home is None:
         raise BusinessRuleError(NO_HOME_PAGE_MESSAGE)
     # A concurrent call waits on this row lock, and then finds the pages already created.
-    Page.objects.select_for_update(of=("self",)).get(pk=home.pk)
+    lock_record(home, Page.objects)
     home.refresh_from_db()
     created = []
     for section, page in site_sections.get_sections_with_pages():
