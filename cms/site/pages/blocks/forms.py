@@ -75,6 +75,7 @@ class FormBlock(blocks.StructBlock):
             "form_page": public_form,
             "title": value.get("title") or default_title,
             "has_file_field": any(field.field_type == "file" for field in fields),
+            "has_conditions": any(field.condition_answer for field in fields),
             "required": ", ".join(field.label for field in fields if field.required),
             "optional": ", ".join(field.label for field in fields if not field.required),
         }

@@ -15,7 +15,7 @@ from django.template.response import TemplateResponse
 from django.utils.cache import add_never_cache_headers
 from django.utils.datastructures import MultiValueDict
 from modelcluster.fields import ParentalKey
-from wagtail.admin.panels import FieldPanel, InlinePanel
+from wagtail.admin.panels import FieldPanel, InlinePanel, MultiFieldPanel
 from wagtail.contrib.forms.models import FORM_FIELD_CHOICES, AbstractFormField, FormMixin, FormSubmission
 from wagtail.url_routing import RouteResult
 
@@ -24,8 +24,10 @@ from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_reque
 from cms.site.pages.fields import BodyField
 from cms.site.pages.models.base import IntroducedPage
 from cms.site.pages.models.form_attachments import FormAttachment
+from cms.site.pages.public_forms.conditions import NO, YES
 from cms.site.pages.public_forms.form_fields import (
     HONEYPOT_FIELD,
+    RATINGS,
     TIMESTAMP_FIELD,
     AccessibleFormBuilder,
     FormPageForm,
@@ -33,6 +35,7 @@ from cms.site.pages.public_forms.form_fields import (
     SpamGuardForm,
     SpamVerdict,
     parse_formats,
+    split_choices,
 )
 from cms.site.pages.public_forms.form_notification import notify_network, send_confirmation
 
@@ -47,8 +50,11 @@ if TYPE_CHECKING:
 FIELD_TYPE_CHOICES: list[tuple[str, StrOrPromise]] = [
     (name, label) for name, label in FORM_FIELD_CHOICES if name != "hidden"
 ]
+FIELD_TYPE_CHOICES.append(("yesno", "Oui ou non"))
 FIELD_TYPE_CHOICES.append(("scale", "Note de 1 à 5"))
 FIELD_TYPE_CHOICES.append(("file", "Fichier à joindre"))
+#: The types of field whose choices the editor writes.
+CHOICE_TYPES = ("radio", "dropdown", "checkboxes", "multiselect")
 #: A form with a file is posted to this path below its page, where nginx accepts a large request.
 UPLOAD_PATH = "envoi-de-fichier"
 RESUBMIT_MESSAGE = (
@@ -56,7 +62,45 @@ RESUBMIT_MESSAGE = (
 )
 
 
-class FormField(AbstractFormField):
+CONDITION_PANEL = MultiFieldPanel(
+    ["condition_answer", "condition_question"], heading="Condition (facultative)", classname="collapsed"
+)
+
+
+class AbstractQuestion(AbstractFormField):
+    """A question of the form builder, which may depend on an earlier answer."""
+
+    condition_answer = models.CharField(
+        "poser seulement après la réponse",
+        max_length=255,
+        blank=True,
+        help_text="Par exemple « Oui », ou l’un des choix d’une question placée plus haut.",
+    )
+    condition_question = models.CharField(
+        "à la question",
+        max_length=255,
+        blank=True,
+        help_text="Son intitulé. Par défaut : la plus proche qui propose cette réponse.",
+    )
+
+    class Meta(AbstractFormField.Meta):
+        abstract = True
+
+    @property
+    def name(self) -> str:
+        """The name of its form field, even before it is saved."""
+        return self.clean_name or self.get_field_clean_name()
+
+    def get_possible_answers(self) -> list[str]:
+        """Return the answers that it offers, or [] if they are typed."""
+        if self.field_type in ("checkbox", "yesno"):
+            return [YES, NO]
+        if self.field_type == "scale":
+            return [value for value, _ in RATINGS]
+        return split_choices(self.choices) if self.field_type in CHOICE_TYPES else []
+
+
+class FormField(AbstractQuestion):
     page = ParentalKey("pages.FormPage", on_delete=models.CASCADE, related_name="form_fields")
     field_type = models.CharField("nature", max_length=16, choices=FIELD_TYPE_CHOICES)
 
@@ -75,9 +119,10 @@ class FormField(AbstractFormField):
         FieldPanel(
             "default_value", help_text="Pour cocher plusieurs choix d’avance, écrivez-en un par ligne."
         ),
+        CONDITION_PANEL,
     ]
 
-    class Meta(AbstractFormField.Meta):
+    class Meta(AbstractQuestion.Meta):
         verbose_name = "champ"
 
     def clean(self) -> None:
@@ -232,7 +277,8 @@ class FormPage(FormMixin, IntroducedPage):
 
         The answer to a file field is the name of the file, which is stored as a FormAttachment.
         """
-        answers = {question: form.cleaned_data[name] for name, question in self.get_questions().items()}
+        questions = self.get_questions()
+        answers = {questions[name]: answer for name, answer in form.cleaned_data.items()}
         files = {question: answer for question, answer in answers.items() if isinstance(answer, SentFile)}
         file_names = {question: sent.name for question, sent in files.items()}
         submission = self.get_submission_class().objects.create(page=self, form_data=answers | file_names)

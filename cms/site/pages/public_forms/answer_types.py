@@ -1,4 +1,4 @@
-"""The numbers and dates among a form's answers, which JSON stores as text."""
+"""The numbers, dates and yes or no among a form's answers, which JSON stores as text."""
 
 from __future__ import annotations
 
@@ -9,6 +9,8 @@ from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.utils import timezone
+
+from cms.site.pages.public_forms.conditions import NO, YES
 
 if TYPE_CHECKING:
     from cms.site.pages.models import FormPage
@@ -28,9 +30,14 @@ def _read_date(text: str) -> date | datetime | str:
     return date.fromisoformat(text) if "-" in text else text
 
 
+def _read_yes_no(text: str) -> bool | str:
+    return {YES: True, NO: False}.get(text, text)
+
+
 READERS: dict[str, Callable[[str], object]] = {
     "number": _read_number,
     "scale": _read_number,
+    "yesno": _read_yes_no,
     "date": _read_date,
     "datetime": _read_date,
 }

@@ -22,9 +22,12 @@ from cms.backoffice.uploaded_documents import CONTENT_TYPES, clean_uploaded_docu
 from cms.core.upload_fields import UploadField
 from cms.core.upload_limits import MAX_PUBLIC_FORM_BYTES
 from cms.site.pages.editing.forms import PageForm
+from cms.site.pages.public_forms.conditions import NO, YES, ConditionalForm, check_conditions, get_conditions
 
 MAX_MULTILINE_LENGTH = 4000
 MAX_FILE_NAME_LENGTH = 200
+MAX_NUMBER_DIGITS = 30
+RATINGS = [("1", "1 (le moins)"), ("2", "2"), ("3", "3"), ("4", "4"), ("5", "5 (le plus)")]
 ALL_FORMATS_TEXT = "PDF, image, Word, PowerPoint ou Excel"
 #: Maps a field name to the value of its HTML autocomplete attribute.
 AUTOCOMPLETE_BY_FIELD_NAME = {"email": "email", "nom": "name", "prenom": "given-name", "telephone": "tel"}
@@ -36,8 +39,7 @@ class ScaleField(forms.ChoiceField):
     widget = forms.RadioSelect
 
     def __init__(self, **options):
-        labels = ("1 (le moins)", "2", "3", "4", "5 (le plus)")
-        super().__init__(choices=[(label[0], label) for label in labels], **options)
+        super().__init__(choices=RATINGS, **options)
 
 
 class SentFile(NamedTuple):
@@ -92,7 +94,19 @@ def split_choices(text: str) -> list[str]:
 
 
 class AccessibleFormBuilder(FormBuilder):
-    """Wagtail's form builder, with native date pickers, a length limit and autocomplete attributes."""
+    """Wagtail's form builder, with native date pickers, length limits, autocompletion and conditions."""
+
+    def get_form_class(self) -> type[ConditionalForm]:
+        fields = self.formfields
+        conditions = get_conditions(self.fields)
+        for name, condition in conditions.items():
+            field = fields[name]
+            field.help_text = format_html("{} {}", str(condition), field.help_text)
+            field.widget.attrs["data-condition-field"] = condition.question.name
+            field.widget.attrs["data-condition-answer"] = condition.answer
+        form_class: Any = type("WagtailForm", (ConditionalForm,), fields)
+        form_class.conditions = conditions  # A field may have the same name.
+        return form_class
 
     def get_formatted_field_choices(self, field: AbstractFormField) -> list[tuple[str, str]]:
         return [(choice, choice) for choice in split_choices(field.choices)]
@@ -117,7 +131,11 @@ class AccessibleFormBuilder(FormBuilder):
         return super().create_multiline_field(field, options)
 
     def create_number_field(self, field, options):
-        return forms.DecimalField(localize=True, widget=forms.TextInput({"inputmode": "decimal"}), **options)
+        widget = forms.TextInput({"inputmode": "decimal"})
+        return forms.DecimalField(localize=True, max_digits=MAX_NUMBER_DIGITS, widget=widget, **options)
+
+    def create_yesno_field(self, field: AbstractFormField, options: dict[str, Any]) -> forms.ChoiceField:
+        return forms.ChoiceField(choices=[(YES, YES), (NO, NO)], widget=forms.RadioSelect, **options)
 
     def create_file_field(self, field: AbstractFormField, options: dict[str, Any]) -> AttachmentField:
         options["initial"] = None
@@ -148,7 +166,13 @@ class AccessibleFormBuilder(FormBuilder):
 
 
 class FormPageForm(PageForm, WagtailAdminFormPageForm):
-    """The back-office form of a FormPage, which also checks that its fields have distinct names."""
+    """The back-office form of a FormPage, which also checks the names and the conditions of its fields."""
+
+    def clean(self) -> dict[str, Any]:
+        cleaned = super().clean()
+        if "form_fields" in self.formsets:
+            check_conditions(self.formsets["form_fields"])
+        return cleaned
 
 
 # Spam protection for public forms, without a captcha. A hidden honeypot field must stay empty. The form also

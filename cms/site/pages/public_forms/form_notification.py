@@ -48,7 +48,7 @@ def send_confirmation(*, page: FormPage, form: forms.Form) -> None:
     Anybody can type anybody's address, so the e-mail repeats nothing that the visitor wrote, not even a name.
     """
     emails = [
-        form.cleaned_data[name] for name, field in form.fields.items() if type(field) is forms.EmailField
+        answer for name, answer in form.cleaned_data.items() if type(form.fields[name]) is forms.EmailField
     ]
     if page.sends_confirmation and emails and emails[0]:
         services.queue_email(

@@ -353,6 +353,13 @@ def test_upgrade_keeps_the_choices_that_commas_separated(site):
     assert "Lundi, Mardi" not in str(deleted.rows)
 
 
+def test_question_that_was_not_asked_is_neither_required_nor_stored(client, form):
+    form.form_fields.filter(label="Message").update(condition_answer="Professionnel")
+    assert "conditional-questions.js" in client.get(form.url).text
+    send(client, form)
+    assert list(FormSubmission.objects.get().form_data) == ["Nom", "Email", "Vous êtes", "Téléphone"]
+
+
 def test_two_questions_with_one_label_keep_both_answers(client, form):
     form.form_fields.filter(label="Message").update(label="Nom")
     send(client, form)
