@@ -23,6 +23,7 @@ from association.people.personal_calendar.views import (
     RequestCalendarLinkView,
 )
 from association.people.public_profile import PublicProfileView
+from association.questionnaires.views import PassOnView, QuestionnaireView
 
 urlpatterns = [
     # Every sign-in goes through allauth, which limits attempts. Wagtail's own forms do not.
@@ -41,6 +42,8 @@ urlpatterns = [
     path("mon-agenda/<str:token>/", CalendarPageView.as_view(), name="personal_calendar"),
     path("mon-agenda/flux/<str:token>.ics", CalendarFeedView.as_view(), name="personal_calendar_feed"),
     path("piece-jointe/<str:token>/", LinkedFileView.as_view(), name="linked_file"),
+    path("demande/<str:token>/questions/", QuestionnaireView.as_view(), name="questionnaire_answer"),
+    path("demande/<str:token>/transmettre/", PassOnView.as_view(), name="questionnaire_pass_on"),
     path("recherche/communes/", town_suggestions, name="town_suggestions"),
     path("reunions/sondage/<str:token>/", DatePollAnswerView.as_view(), name="date_poll_answer"),
     path("reunions/", include("association.groups.answer_page")),

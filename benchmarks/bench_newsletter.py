@@ -7,7 +7,8 @@ delivery attempt is committed before its content is sent. The baseline, measured
 connection that sends the same prebuilt bytes and records nothing. `ratio_1` and `ratio_2` are the
 rates over that of the baseline.
 
-The `write_` figures are those of the « Écrire » screen: see benchmarks/writing.py.
+The `write_` figures are those of the « Écrire » screen: see benchmarks/writing.py. The `ask_` figures are
+those of a questionnaire: see benchmarks/asking.py. With BENCH_ONLY=asking, only these are measured.
 """
 
 import os
@@ -23,9 +24,10 @@ from pathlib import Path
 from django.db import connection
 from django.db.models import Count, Max, Min
 
+from benchmarks.asking import measure_asking
 from benchmarks.mailing_drill import campaign as exercise
 from benchmarks.measuring import get_size, progress
-from benchmarks.writing import measure_writing
+from benchmarks.writing import create_audiences, measure_writing
 from newsletter.sending.mime import get_composer
 from newsletter.sending.models import Delivery
 
@@ -33,6 +35,8 @@ EMAIL_COUNT = get_size("BENCH_EMAILS", 2_000, smoke=20)
 
 
 def measure():
+    if os.environ.get("BENCH_ONLY") == "asking":
+        return measure_asking(create_audiences())
     with sink() as port:
         with connection.cursor() as cursor:
             cursor.execute("SHOW fsync")
@@ -48,7 +52,8 @@ def measure():
         two_process_rate, _ = measure_senders(2, environment)
         limits.append(measure_smtplib(port, emails))
         limit = statistics.median(limits)
-        writing = measure_writing()
+        audiences = create_audiences()
+        writing = measure_writing(audiences) | measure_asking(audiences)
     print(f"bare smtplib loop: {', '.join(f'{rate:.0f}' for rate in limits)} a second")
     return {
         "emails": EMAIL_COUNT,

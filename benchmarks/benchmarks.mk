@@ -12,7 +12,7 @@ bench-crafted-input: ## Texts crafted to be slow to parse, beside ordinary texts
 bench-crowd: ## 300 people behind one IP address sign in, vote and subscribe
 bench-import: ## The import of 2,000 facilities, beside a bare bulk_create
 bench-life-events: ## A move, and absorptions of 20 and 400 posts: preview, confirmation and undo, beside the record
-bench-newsletter: ## 2,000 e-mails to a fast mail server, beside a bare smtplib loop; « Écrire » to 20 and 2,000
+bench-newsletter: ## 2,000 e-mails to a fast mail server, beside a bare smtplib loop; « Écrire » and a questionnaire to 20 and 2,000
 bench-observatory: ## The activity at 7,000 and 21,000 meetings; their import beside a bare bulk_create
 bench-people: ## People: listing, search and groups at 5,000; questions at 30,000 with ten years, beside the unfiltered list
 bench-registration: ## 200 people for 20 places, then 400 over 50 sessions, beside a view that writes a row

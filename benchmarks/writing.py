@@ -23,9 +23,9 @@ BODY = "<p>Vous trouverez ci-joint le <b>compte rendu</b> de notre dernière ré
 ATTACHMENT = b"%PDF-1.4\n" + bytes(100_000)
 
 
-def measure_writing() -> dict[str, Any]:
+def measure_writing(queries: dict[int, str]) -> dict[str, Any]:
     """Return the figures of opening the screen and of sending."""
-    urls = create_audiences()
+    urls = {size: f"{reverse('person:write')}?{query}" for size, query in queries.items()}
     client = measuring.reader()
     openings = {size: measuring.page(client, url) for size, url in urls.items()}
     sendings = {size: partial(send, client, url) for size, url in urls.items()}
@@ -38,17 +38,17 @@ def measure_writing() -> dict[str, Any]:
 
 
 def create_audiences() -> dict[int, str]:
-    """Create the people, and return for each size the URL of « Écrire » for a profession of that size."""
+    """Create the people, and return for each size the query string of a profession of that size."""
     people.fill(LARGE)
     everybody = list(Person.objects.all())
     through = Person.professions.through
     through.objects.all().delete()
-    urls = {}
+    queries = {}
     for size, profession in zip((SMALL, LARGE), Profession.objects.all(), strict=False):
         people.attach(everybody[:size], through, "profession_id", [profession])
-        urls[size] = reverse("person:write", query={"professions": profession.pk})
+        queries[size] = f"professions={profession.pk}"
     measuring.vacuum()
-    return urls
+    return queries
 
 
 def send(client: Client, url: str) -> None:

@@ -17,7 +17,7 @@ from cms.core.modules import Module, ModuleSwitch
 from cms.site.search import registry
 from cms.site.search.index_updates import refresh_on_commit
 from demo import steering
-from demo.association import changes, custom_fields, life_events, notes
+from demo.association import changes, custom_fields, life_events, notes, questionnaires
 from demo.association.finance import bank_statements
 from demo.association.governance import bodies
 from demo.association.groups import actions, working_groups
@@ -154,6 +154,7 @@ def _create_data(begin):
     posts = people.create_people()
     custom_fields.create_custom_fields()
     notes.create_notes(secretary)
+    questionnaires.create_questionnaire(secretary)
     changes.create_changes(secretary)
     begin("Groupes de travail")
     working_groups.create_groups(posts)

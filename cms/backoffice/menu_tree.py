@@ -187,6 +187,12 @@ MEMBERS = Section(
             "people.view_person",
             "professionnels médecins contacts experts compétences",
         ),
+        Screen(
+            "Questionnaires",
+            "questionnaire:index",
+            "questionnaires.view_questionnaire",
+            "poser des questions enquête recensement sondage",
+        ),
         make_import_screen("people"),
         Screen("Demandes en cours", "requests:index", "people.view_person", "relancer réponses attendues"),
     ),

@@ -195,7 +195,7 @@ class RecordViewSet(ModelViewSet):
                 )
                 urlpatterns.append(path(f"{transition.slug}/", bulk_view, name=f"{transition.slug}_bulk"))
         for action in get_list_actions(self.url_namespace):
-            action_view = self.construct_view(PreviewedActionView, action_class=action)
+            action_view = self.construct_view(action.view_class or PreviewedActionView, action_class=action)
             urlpatterns.append(path(f"{action.slug}/", action_view, name=f"{action.slug}_bulk"))
         if self.write_view_class:
             urlpatterns.append(path("ecrire/", self.construct_view(self.write_view_class), name="write"))

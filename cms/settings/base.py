@@ -68,6 +68,7 @@ INSTALLED_APPS = [
     "association.organisations.apps.OrganisationsConfig",
     "association.people.apps.PeopleConfig",
     "association.correspondence.apps.CorrespondenceConfig",
+    "association.questionnaires.apps.QuestionnairesConfig",
     "association.privacy.apps.PrivacyConfig",
     "association.finance.apps.FinanceConfig",
     "association.membership.apps.MembershipConfig",

@@ -59,6 +59,8 @@ ACCOUNT_RATE_LIMITS = {
     "membership_signature": "60/h/key",
     "interest_declaration": "30/h/key",
     "guideline_review": "30/h/key",
+    "questionnaire_answer": "60/h/key",
+    "questionnaire_passing": "5/d/key",  # By recipient of the questionnaire. It e-mails any address.
     "minutes_download": "60/h/key",
     "observatory_submission": "120/h/key",
     "sentinel_answer": "30/h/key",

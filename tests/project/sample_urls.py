@@ -54,6 +54,7 @@ from tests.project.sample_data import governance as governance_data
 from tests.project.sample_data import newsletter as newsletter_data
 from tests.project.sample_data import observatory as observatory_data
 from tests.project.sample_data import quality as quality_data
+from tests.project.sample_data import questionnaires as questionnaire_data
 from tests.project.sample_data import registration as registration_data
 from tests.project.sample_data import steering as steering_data
 from tests.project.sample_data import training as training_data
@@ -109,6 +110,7 @@ VALUES = (
     | billing_data.URL_PARAMETERS
     | finance_data.URL_PARAMETERS
     | quality_data.URL_PARAMETERS
+    | questionnaire_data.URL_PARAMETERS
     | newsletter_data.URL_PARAMETERS
     | care_data.URL_PARAMETERS
     | observatory_data.URL_PARAMETERS

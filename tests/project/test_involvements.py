@@ -93,6 +93,7 @@ SCREENS = {
     "project_step": detail("project", "project_id"),
     "proxy": detail("meeting", "giver.meeting_id"),
     "public_profile": pages(PERSON),
+    "questionnaire": detail("questionnaire", "questionnaire_id"),
     "representative": pages("/admin/membership/inspect/<int:pk>/"),
     "sent_convocation": detail("meeting", "meeting_id"),
     "sent_group_invitation": detail("groupmeeting", "meeting_id"),

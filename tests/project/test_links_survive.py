@@ -45,6 +45,7 @@ from tests.project.routes import get_routes
 from tests.project.sample_data import care as care_data
 from tests.project.sample_data import governance as governance_data
 from tests.project.sample_data import observatory as observatory_data
+from tests.project.sample_data import questionnaires as questionnaire_data
 from tests.project.sample_data import registration as registration_data
 from tests.project.sample_data import site as site_data
 from tests.project.sample_data import steering as steering_data
@@ -86,6 +87,7 @@ def get_sent_links():
     polled = get_first_row("meetings.DatePollInvitee")
     convocation = ConvocationLink(convened, convened.person).token, convened.person
     application = ApplicationLink(members.Application.objects.get()).token, None
+    questioned = questionnaire_data.get_awaited_response().person
     officer = governance_data.get_held_mandate().person
     return {
         "governance_convocation": convocation,
@@ -126,6 +128,8 @@ def get_sent_links():
             steering_data.get_acknowledgement_token(),
             get_first_row("steering.Acknowledgement").person,
         ),
+        "questionnaire_answer": (questionnaire_data.get_token(), questioned),
+        "questionnaire_pass_on": (questionnaire_data.get_token(), questioned),
         "newsletter_preferences": (
             make_recipient_token(representative_person, newsletter),
             representative_person,

@@ -96,6 +96,8 @@ class ListAction:
     #: The form, which the worker validates again. It takes no file. Without a field, the preview comes first.
     form_class: type[forms.Form] = forms.Form
     consequences: Sequence[str] = ()
+    #: A `ListActionView` that replaces the form, the preview and the run. It receives `action_class`.
+    view_class: type | None = None
 
     def __init__(self, index: Any) -> None:
         #: The list's view, with its parameters.

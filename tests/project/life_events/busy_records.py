@@ -31,6 +31,7 @@ from tests.association.life_events.helpers import enter_event
 from tests.association.membership import rows as members
 from tests.association.membership.dues_factories import create_rate
 from tests.association.privacy.services.factories import create_row
+from tests.association.questionnaires import factories as questionnaires
 from tests.association.row_factories import build_period, create_profile, create_site, days_from_today
 from tests.care import factories as care
 from tests.care.trials.factories import create_trial
@@ -143,6 +144,7 @@ def give_identity(cast):
     for record in (doctor, hospital):
         record.correspondence.create(kind="note", note="Un appel")
         record.correspondence.create(kind="received", subject="Un courrier")
+        questionnaires.ask(record)
         audit.record(record, "backoffice.edit", changes={"phone": ["05 36 49 00 00", ""]})
 
 

@@ -75,6 +75,7 @@ from tests.project.sample_data import knowledge as knowledge_data
 from tests.project.sample_data import newsletter as newsletter_data
 from tests.project.sample_data import observatory as observatory_data
 from tests.project.sample_data import quality as quality_data
+from tests.project.sample_data import questionnaires as questionnaire_data
 from tests.project.sample_data import registration as registration_data
 from tests.project.sample_data import steering as steering_data
 from tests.project.sample_data import training as training_data
@@ -116,7 +117,7 @@ def populate():
     create_group_workspace()
     create_membership_year()
     knowledge_data.populate()
-    for subject in (governance_data, training_data, *SUBJECTS, steering_data):
+    for subject in (governance_data, training_data, *SUBJECTS, questionnaire_data, steering_data):
         subject.populate(CANARY)
     create_traffic()
     create_editorial_records()

@@ -279,6 +279,17 @@ def correspondence(bounds):
     return Case([expired, test], [kept, note], also_deleted=[file])
 
 
+@case("questionnaires.answers", months=36)
+def questionnaires(bounds):
+    expired, kept = (
+        create_row("questionnaires.Questionnaire", due_on=day) for day in (bounds.expired_on, bounds.kept_on)
+    )
+    response = create_row(
+        "questionnaires.Response", questionnaire=expired, person=create_row("people.Person")
+    )
+    return Case([expired], [kept], also_deleted=[response])
+
+
 @case("jobs.task_results", months=1)
 def task_results(bounds):
     def make_result(status, finished_at=bounds.expired_at):

@@ -1,0 +1,12 @@
+"""Audit logging of questionnaires. `cms.requests` logs their sending and their answers."""
+
+from cms.core import audit
+
+audit.register(
+    {
+        "questionnaires.create": "Création d’un questionnaire",
+        "questionnaires.delete": "Suppression d’un brouillon de questionnaire",
+        "questionnaires.add_recipients": "Ajout de destinataires",
+        "questionnaires.clear_recipients": "Retrait des destinataires choisis",
+    }
+)

@@ -1,0 +1,165 @@
+"""The services that prepare and send a questionnaire, and pass it on. `cms.requests` does the rest."""
+
+from collections.abc import Iterable
+from datetime import timedelta
+
+from django.db import transaction
+from django.db.models import QuerySet
+
+from association.organisations.models import Organisation
+from association.people.models import Person, User
+from association.questionnaires.models import Questionnaire, Response
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
+from cms.core.merged_records import get_successor_pk
+from cms.requests import services as requests
+from cms.requests.kinds import get_kind
+
+DEFAULT_DELAY = timedelta(days=14)
+EMPTY_LIST_MESSAGE = "Cette liste est vide : il n’y a personne à interroger."
+
+
+def _lock(questionnaire: Questionnaire) -> Questionnaire:
+    try:
+        return lock_record(questionnaire)
+    except Questionnaire.DoesNotExist:
+        raise BusinessRuleError("Ce brouillon a été supprimé.") from None
+
+
+@transaction.atomic
+def create_draft(
+    *,
+    title: str,
+    list_name: str,
+    keys: Iterable[int],
+    source: Questionnaire | None = None,
+    user: User | None = None,
+) -> Questionnaire:
+    """Create a questionnaire for some rows of a list. Nobody is e-mailed.
+
+    Args:
+        list_name: A key of LISTS.
+        keys: The primary keys of the people or the organisations.
+        source: The questionnaire whose introduction and questions it starts from.
+
+    Raises:
+        BusinessRuleError: There are no keys.
+    """
+    pending_keys = sorted(set(keys))
+    if not pending_keys:
+        raise BusinessRuleError(EMPTY_LIST_MESSAGE)
+    draft = Questionnaire.objects.create(
+        title=title,
+        introduction=source.introduction if source else "",
+        list_name=list_name,
+        pending_keys=pending_keys,
+        due_on=today() + DEFAULT_DELAY,
+    )
+    for question in source.questions.all() if source else ():
+        question.pk = None
+        question.questionnaire = draft
+        question.save()
+    audit.record(draft, "questionnaires.create", user=user)
+    return draft
+
+
+def check_is_draft(questionnaire: Questionnaire) -> None:
+    if questionnaire.sent_on:
+        raise BusinessRuleError(
+            "Ce questionnaire est envoyé : il ne peut plus être modifié. Pour d’autres questions, créez-en "
+            "un nouveau depuis la liste, en reprenant celui-ci."
+        )
+
+
+@transaction.atomic
+def delete_draft(*, questionnaire: Questionnaire, user: User | None = None) -> None:
+    """Delete a questionnaire that was never sent, with its questions."""
+    questionnaire = _lock(questionnaire)
+    check_is_draft(questionnaire)
+    audit.record(questionnaire, "questionnaires.delete", user=user)
+    questionnaire.delete()
+
+
+@transaction.atomic
+def add_recipients(*, questionnaire: Questionnaire, keys: Iterable[int], user: User | None = None) -> None:
+    """Choose more rows of the same list. They get nothing until `send_questionnaire()`.
+
+    Raises:
+        BusinessRuleError: All of them were already chosen.
+    """
+    questionnaire = _lock(questionnaire)
+    asked = questionnaire.responses.values_list(questionnaire.subject_field, flat=True)
+    added = set(keys).difference(asked, questionnaire.pending_keys)
+    if not added:
+        raise BusinessRuleError("Cette liste n’ajoute aucun destinataire à ce questionnaire.")
+    questionnaire.pending_keys = sorted(added.union(questionnaire.pending_keys))
+    questionnaire.save(update_fields=["pending_keys"])
+    audit.record(questionnaire, "questionnaires.add_recipients", user=user)
+
+
+def check_has_pending_recipients(questionnaire: Questionnaire) -> None:
+    if not questionnaire.pending_keys:
+        raise BusinessRuleError("Aucun destinataire n’attend l’envoi de ce questionnaire.")
+
+
+@transaction.atomic
+def clear_recipients(*, questionnaire: Questionnaire, user: User | None = None) -> None:
+    """Forget those who were chosen and have not been asked."""
+    questionnaire = _lock(questionnaire)
+    check_has_pending_recipients(questionnaire)
+    questionnaire.pending_keys = []
+    questionnaire.save(update_fields=["pending_keys"])
+    audit.record(questionnaire, "questionnaires.clear_recipients", user=user)
+
+
+def get_pending_recipients(questionnaire: Questionnaire) -> QuerySet[Person] | QuerySet[Organisation]:
+    """Return whom sending would ask today: a merged record is followed, and one who has left is left out."""
+    field = questionnaire.subject_field
+    model = Person if field == "person" else Organisation
+    keys = set(model.objects.filter(pk__in=questionnaire.pending_keys).values_list("pk", flat=True))
+    successors = (get_successor_pk(model, key) for key in set(questionnaire.pending_keys) - keys)
+    keys.update(filter(None, successors))
+    keys.difference_update(questionnaire.responses.values_list(field, flat=True))
+    if model is Person:
+        return Person.objects.filter(pk__in=keys, departed_on=None).exclude(source=Person.ERASED)
+    return Organisation.objects.filter(pk__in=keys)
+
+
+@transaction.atomic
+def send_questionnaire(*, questionnaire: Questionnaire, user: User | None = None) -> int:
+    """Ask those who were chosen, freeze the questions, and return the number of new recipients.
+
+    Raises:
+        BusinessRuleError: It has no question or nobody to ask, its deadline has passed, or it is closed.
+    """
+    questionnaire = _lock(questionnaire)
+    check_has_pending_recipients(questionnaire)
+    if not questionnaire.questions.exists():
+        raise BusinessRuleError("Ce questionnaire n’a pas encore de question.")
+    if questionnaire.due_on < today():
+        raise BusinessRuleError("La date limite est passée : changez-la avant d’envoyer.")
+    column = f"{questionnaire.subject_field}_id"
+    keys = get_pending_recipients(questionnaire).order_by("pk").values_list("pk", flat=True)
+    responses = [Response(questionnaire_id=questionnaire.pk, **{column: key}) for key in keys]
+    questionnaire.pending_keys = []
+    questionnaire.sent_on = questionnaire.sent_on or today()
+    questionnaire.save(update_fields=["pending_keys", "sent_on"])
+    return requests.ask(kind=get_kind(Response), campaign=questionnaire, requests=responses, user=user)
+
+
+@transaction.atomic
+def pass_on(*, response: Response, address: str, sender: Person | str) -> None:
+    """Send a questionnaire to a colleague of its recipient, who keeps their own link.
+
+    Args:
+        sender: The owner of the link that was used: a person, or an e-mail address.
+
+    Raises:
+        BusinessRuleError: It is no longer awaited, or already goes to that address.
+    """
+    response = requests.lock_request(response)
+    response.passed_by = sender if isinstance(sender, str) else sender.formal_name
+    response.save(update_fields=["passed_by"])
+    requests.change_recipient(request=response, address=address, ends_links=False)

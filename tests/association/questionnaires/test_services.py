@@ -1,0 +1,174 @@
+"""A questionnaire from its draft to its results, and what a merge or an erasure does to its answers."""
+
+from datetime import date, timedelta
+from decimal import Decimal
+
+import pytest
+
+from association.involvements.asking import Asking, QuestionError
+from association.merging.services.merging import merge
+from association.people.models import Person
+from association.privacy.services.erasure import erase_person
+from association.questionnaires import services
+from association.questionnaires.models import Questionnaire, Response
+from association.questionnaires.request_kinds import QuestionnaireLink
+from association.questionnaires.results import build_export, get_results
+from association.questions.answers import Answerer
+from association.questions.question import Condition
+from cms.backoffice.roles import Role
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message, State
+from cms.requests import services as requests
+from cms.requests.kinds import get_kind
+from tests.association.questionnaires.factories import NO, YES, answer, ask, create_draft
+from tests.clock import advance_clock
+from tests.effects import record_effects
+from tests.factories import OrganisationFactory, create_person
+from tests.records import read_thread
+from tests.shared_fixtures import shared_fixture
+
+pytestmark = pytest.mark.django_db
+ANNE = "anne@chu.invalid"
+LUC = "luc@chu.invalid"
+
+
+@shared_fixture
+def anne():
+    return create_person(email=ANNE, first_name="Anne", last_name="Aubert")
+
+
+@shared_fixture
+def luc():
+    return create_person(email=LUC, first_name="Luc", last_name="Brunel")
+
+
+def merge_people(survivor, absorbed):
+    merge(model=Person, survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+
+
+def test_draft_sends_nothing_and_may_start_from_another(anne, luc):
+    source = create_draft(anne)
+    with record_effects() as effects:
+        draft = services.create_draft(title="Bis", list_name="person", keys=[luc.pk, luc.pk], source=source)
+    assert (effects.actions, effects.emails, draft.pending_keys) == (["questionnaires.create"], [], [luc.pk])
+    assert list(draft.get_form_class().conditions) == ["question_2", "question_3"]
+
+    with record_effects() as effects:
+        services.delete_draft(questionnaire=draft)
+    assert (effects.actions, effects.emails) == (["questionnaires.delete"], [])
+    assert Questionnaire.objects.get().questions.count() == 5
+
+
+def test_sending_asks_once_follows_a_merge_and_leaves_out_who_left(anne, luc):
+    twin, unreachable, retired = create_person(), create_person(), create_person(email="a@b.invalid")
+    draft = create_draft(anne, twin, unreachable, retired)
+    merge_people(luc, twin)
+    Person.objects.filter(pk=retired.pk).update(departed_on=today())
+    with record_effects() as effects:
+        services.send_questionnaire(questionnaire=draft)
+    assert effects.actions == ["requests.ask"]
+    assert effects.emails == [("requests.request", ANNE), ("requests.request", LUC)]
+    assert {response.person for response in draft.responses.all()} == {anne, luc, unreachable}
+    with pytest.raises(BusinessRuleError, match="Aucun destinataire"):
+        services.send_questionnaire(questionnaire=draft)
+    with pytest.raises(BusinessRuleError, match="est envoyé"):
+        services.delete_draft(questionnaire=draft)
+
+
+def test_sending_needs_a_question_and_a_deadline_to_come(anne):
+    empty = services.create_draft(title="Vide", list_name="person", keys=[anne.pk])
+    with pytest.raises(BusinessRuleError, match="pas encore de question"):
+        services.send_questionnaire(questionnaire=empty)
+    draft = create_draft(anne)
+    advance_clock(timedelta(days=15))
+    with pytest.raises(BusinessRuleError, match="passée"):
+        services.send_questionnaire(questionnaire=draft)
+
+
+def test_added_recipients_wait_for_sending(anne, luc):
+    questionnaire = ask(anne)[0].questionnaire
+    with record_effects() as effects:
+        services.add_recipients(questionnaire=questionnaire, keys=[create_person(email="a@b.invalid").pk])
+        services.clear_recipients(questionnaire=questionnaire)
+        services.add_recipients(questionnaire=questionnaire, keys=[anne.pk, luc.pk])
+    added = "questionnaires.add_recipients"
+    assert (effects.actions, effects.emails) == ([added, "questionnaires.clear_recipients", added], [])
+    with record_effects() as effects:
+        services.send_questionnaire(questionnaire=questionnaire)
+    assert effects.emails == [("requests.request", LUC)]
+
+
+def test_passing_on_names_the_sender_once_and_keeps_their_link(anne):
+    [response] = ask(anne)
+    token = QuestionnaireLink(response, anne).token
+    with record_effects() as effects:
+        services.pass_on(response=response, address=LUC, sender=anne)
+    assert (effects.actions, effects.emails) == (["requests.change_recipient"], [("requests.request", LUC)])
+    assert "Aubert vous transmet" in effects.messages[0].text
+    assert QuestionnaireLink.load(token)
+    with record_effects() as effects:
+        requests.change_recipient(request=response, address="autre@chu.invalid")
+    assert "vous transmet" not in effects.messages[0].text
+
+
+def test_results_count_those_who_were_asked_and_the_export_keeps_types(anne, luc):
+    first, second, _, withdrawn = ask(anne, luc, create_person(last_name="Zola"), create_person())
+    answer(first, YES)
+    answer(second, YES)
+    answer(second, YES | NO)
+    requests.withdraw(request=withdrawn)
+    results = get_results(first.questionnaire)
+    assert [result.asked_count for result in results] == [2, 1, 1, 2, 2]
+    assert [(choice.count, choice.percent) for choice in results[1].totals.choices] == [(1, 100), (1, 100)]
+    assert results[2].texts == [(str(anne), "=1+1")]
+
+    headings, rows = build_export(first.questionnaire)
+    assert headings[5] == "2. Soins"
+    assert sorted((row[4:] for row in rows), key=str) == [
+        [False, None, None, Decimal("2.5"), date(2020, 3, 17)],
+        [None] * 5,
+        [True, ["Douleur", "Autre"], "=1+1", Decimal("2.5"), date(2020, 3, 17)],
+    ]
+
+
+def test_answers_are_read_only_by_who_may_write_to_their_list(anne, luc, create_staff_user):
+    first, second = ask(anne, luc)
+    answer(first, YES)
+    answer(second, NO)
+    [of_mandates] = ask(luc, list_name="mandate")
+    manager = create_staff_user(Role.MEMBERSHIP_ADMINISTRATOR)
+    secretary = create_staff_user(Role.GOVERNANCE_SECRETARY)
+    assert list(get_kind(Response).get_campaigns(manager)) == [first.questionnaire]
+    assert list(get_kind(Response).get_campaigns(secretary)) == [of_mandates.questionnaire]
+    assert "Places → 2,5" in read_thread(anne, manager, "questionnaire")[0]
+    assert read_thread(anne, secretary, "questionnaire") == []
+
+    question = first.questionnaire.questions.get(label="Soins")
+    condition = Condition("questionnaire", {"choice": [f"{question.pk}-1"]})
+    assert list(Person.objects.filter(Answerer(Asking(Person, manager)).build_filter(condition))) == [anne]
+    with pytest.raises(QuestionError, match="vos rôles"):
+        Answerer(Asking(Person, secretary)).build_filter(condition)
+
+
+def test_merge_keeps_the_last_answer_and_both_links(anne, luc):
+    first, second = ask(anne, luc)
+    token = QuestionnaireLink(first, anne).token
+    answer(first, YES)
+    advance_clock(timedelta(hours=1))
+    answer(second, NO)
+    merge_people(anne, luc)
+    kept = Response.objects.get()
+    assert (kept.person, kept.answers["question_1"]) == (anne, "Non")
+    assert QuestionnaireLink.load(token).target == kept
+
+
+def test_erasure_deletes_own_answers_and_redacts_those_of_an_organisation(anne):
+    ask(anne)
+    [response] = ask(OrganisationFactory())
+    requests.change_recipient(request=response, address=ANNE)
+    answer(response, YES | {"question_3": "Voir Anne Aubert"})
+    Message.objects.update(state=State.ACCEPTED)
+    erase_person(person=anne)
+    kept = Response.objects.get()
+    assert (kept, kept.address, kept.answers["question_3"]) == (response, "", "Voir [effacé]")
