@@ -80,7 +80,8 @@ def create_quality_records(manager):
     for session in held:
         for person in get_session_trainers(session):
             PartnerOpinion.objects.create(
-                session=session, source="trainer", person=person, mark=4, answered_on=today(),
+                session=session, source="trainer", person=person, mark=4,
+                sent_at=timezone.now(), due_on=today(), answered_at=timezone.now(),
                 comment="Un groupe motivé ; prévoir plus de temps pour les cas pratiques.",
             )  # fmt: skip
     _add_special_needs(manager)

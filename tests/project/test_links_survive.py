@@ -55,7 +55,7 @@ from training.billing.services.card import SeatPaymentLink
 from training.charter.services.approval import SigningLink
 from training.charter.services.interests import InterestsLink
 from training.quality.models import PartnerOpinion
-from training.quality.services import PartnerOpinionLink
+from training.quality.request_kinds import PartnerOpinionLink
 from training.registration.models import FeedbackInvitation
 from training.registration.services.feedback import FeedbackLink
 from training.registration.services.guests import OrderLink, SignUpLink

@@ -147,8 +147,7 @@ def test_need_complaint_and_opinion_name_the_other_side(course, manager):
     complaint = Complaint.objects.create(subject="Salle", **parties)
     Complaint.objects.create(subject="Repas", answer="Pardon", answered_on=today(), **parties)
     session = factories.create_session(course, days=-5)
-    for answered_on in (None, today()):
-        PartnerOpinion.objects.create(session=session, organisation=hospital, answered_on=answered_on, mark=4)
+    PartnerOpinion.objects.create(session=session, organisation=hospital, answered_at=timezone.now(), mark=4)
     assert read_thread(person, manager, "training_need") == [
         "Besoin de formation : Douleur – CH d’Albi | À étudier"
     ]
@@ -156,7 +155,9 @@ def test_need_complaint_and_opinion_name_the_other_side(course, manager):
     assert read_open_line(hospital, manager) == [
         f"Réclamation, à traiter d’ici le {complaint.due_on:%d/%m/%Y}"
     ]
-    assert read_thread(hospital, manager, "partner_opinion") == ["Avis sur « Annonce » : 4 sur 5"]
+    assert read_thread(hospital, manager, "partner_opinion") == [
+        f"Avis sur une formation : {session} | 4 sur 5. | Réponse reçue"
+    ]
 
 
 def test_whoever_counts_trainees_and_manages_events_gets_no_link_to_a_course(course, create_staff_user):

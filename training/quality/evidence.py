@@ -217,7 +217,7 @@ def get_trainers_evidence() -> Evidence:
 @evidence_for_indicator(30)
 def get_feedback_evidence() -> Evidence:
     """Count the feedback from participants' questionnaires, and from trainers and employers."""
-    partner_count = PartnerOpinion.objects.exclude(answered_on=None).count()
+    partner_count = PartnerOpinion.objects.exclude(answered_at=None).count()
     partners = (
         f"Avis des intervenants et des employeurs ({partner_count})",
         reverse("training_partner_opinions"),

@@ -3,18 +3,19 @@
 from collections.abc import Sequence
 
 from django.db.models import Q, QuerySet
-from django.urls import reverse
 from django.utils.html import format_html
 
+from association.correspondence.requests.involvement import RequestInvolvement
+from association.involvements.asking import Asking, Period
 from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
 from association.involvements.qualifiers import NumberRange
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
 from association.involvements.sentences import add_parties
 from cms.backoffice.display import link_to_record, status_tag
-from cms.backoffice.link_permissions import link_if_allowed
 from training.catalogue.qualifiers import build_course_qualifier, build_session_qualifier
 from training.quality.models import Complaint, PartnerOpinion
 from training.quality.outcomes import KeepComplaint
+from training.quality.request_kinds import OpinionRequest
 from training.quality.tones import get_complaint_tone
 
 
@@ -56,7 +57,8 @@ class Complaints(Involvement[Complaint]):
 
 
 @register
-class Opinions(Involvement[PartnerOpinion]):
+class Opinions(RequestInvolvement[PartnerOpinion]):
+    kind_class = OpinionRequest
     code = "partner_opinion"
     label = "Avis sur des formations"
     noun = "un avis sur une formation"
@@ -65,21 +67,10 @@ class Opinions(Involvement[PartnerOpinion]):
         build_session_qualifier("session"),
         NumberRange("mark", "Note sur 5", "mark"),
     )
-    model = PartnerOpinion
-    permissions = ("quality.view_partneropinion",)
     topic = Topic.TRAINING
-    person = ("person",)
-    organisation = ("organisation",)
-    start = "answered_on"
-    related = ("session__course", "organisation")
-    unaffected_by = ALL_EVENTS
+    can_be_current = False
+    past_values = {}
 
-    def get_rows(self) -> QuerySet[PartnerOpinion]:
-        return PartnerOpinion.objects.filter(answered_on__isnull=False)
-
-    def describe(self, row: PartnerOpinion, reading: Reading) -> Sentence:
-        opinion = link_if_allowed(reverse("training_partner_opinions"), "Avis")
-        text = format_html("{} sur « {} »", opinion, row.session.course)
-        if row.mark:
-            text = format_html("{} : {} sur 5", text, row.mark)
-        return Sentence(add_parties(text, reading, row.organisation), [row.comment] if row.comment else [])
+    def filter_by_period(self, rows: QuerySet, period: Period, asking: Asking) -> QuerySet:
+        """A list finds those who gave an opinion, not those who were only asked."""
+        return super().filter_by_period(rows.exclude(answered_at=None), period, asking)

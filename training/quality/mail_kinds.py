@@ -11,7 +11,7 @@ kinds.register(
 kinds.register(
     "quality.partner_opinion",
     "Avis demandé à un intervenant ou à un employeur",
-    resend_advice="Demandez-lui son avis vous-même.",
+    resend_advice="Utilisez « Relancer » dans l’onglet « Preuves » de la session.",
 )
 kinds.register(
     "quality.improvement_due",

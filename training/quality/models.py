@@ -16,6 +16,7 @@ from cms.core.account_field import account_field
 from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.dated import today
 from cms.core.french import french_date
+from cms.requests.models import DatedRequest
 from cms.storage.private_storage import private_storage
 from training.catalogue.models import Course, CourseSession, Trainer
 from training.quality.national_reference import QualiopiIndicator, get_indicators
@@ -275,7 +276,7 @@ class AddedProof(models.Model):
 
 
 # Named feedback from trainers and employers.
-class PartnerOpinion(models.Model):
+class PartnerOpinion(DatedRequest):
     """Feedback on a session, requested once from each trainer and, three months later, each employer."""
 
     class Source(models.TextChoices):
@@ -292,8 +293,6 @@ class PartnerOpinion(models.Model):
     organisation = models.ForeignKey(
         Organisation, models.SET_NULL, null=True, related_name="+", verbose_name="employeur"
     )
-    asked_at = models.DateTimeField("demandé le", auto_now_add=True)
-    answered_on = models.DateField("donné le", null=True)
     mark = models.PositiveSmallIntegerField(
         "note sur 5", null=True, validators=[MinValueValidator(1), MaxValueValidator(5)]
     )
@@ -302,15 +301,11 @@ class PartnerOpinion(models.Model):
     class Meta:
         verbose_name = "avis d’intervenant ou d’employeur"
         verbose_name_plural = "avis d’intervenants et d’employeurs"
-        ordering = ["-asked_at", "-id"]
-        default_permissions = ("view",)
+        ordering = ["-id"]
+        default_permissions = ("change", "view")
 
     def __str__(self) -> str:
         return f"{self.person or self.organisation or self.get_source_display()}, {self.session}"
-
-    @property
-    def answered(self) -> bool:
-        return self.answered_on is not None
 
 
 class TrainerDocument(models.Model):

@@ -10,5 +10,6 @@ grant(
     Role.TRAINING_MANAGER,
     "quality.delete_addedproof",
     "quality.delete_trainerdocument",
+    "quality.change_partneropinion",
     "quality.view_partneropinion",
 )

@@ -64,8 +64,9 @@ declare_table(
     retention="Aussi longtemps que la session ; anonymisation en cas d’effacement de la personne",
     erasure=Erasure.ANONYMISE,
     person=("person",),
+    address=("address",),
     texts=("comment",),
-    anonymous_values={"person": None},
+    anonymous_values={"person": None, "address": ""},
 )
 connect_file_cleanup(TrainerDocument)
 connect_file_cleanup(AddedProof)

@@ -4,19 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any, TypedDict, cast
+from typing import TYPE_CHECKING, TypedDict, cast
 
 from django.conf import settings
 from django.db import transaction
 from django.db.models import Exists, F, OuterRef, QuerySet
 from django.utils import timezone
 
-from association.organisations.models import Organisation
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.links.tokens import PersonalLink
+from cms.core.locks import lock_record
 from cms.mail.services import queue_email
+from cms.requests.kinds import get_kind
+from cms.requests.services import ask
 from training.catalogue.models import CourseSession
 from training.quality.models import (
     Complaint,
@@ -26,6 +27,7 @@ from training.quality.models import (
     PartnerOpinion,
     TraineeStatus,
 )
+from training.quality.request_kinds import RESPONSE_PERIOD
 from training.quality.rules import IMPROVEMENT_REMINDER_NOTICE
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
@@ -35,7 +37,7 @@ from training.registration.services.notifications import send_registration_email
 if TYPE_CHECKING:
     from django_stubs_ext import WithAnnotations
 
-    from association.people.models import Person, User
+    from association.people.models import User
 
 
 # Complaints and improvement actions.
@@ -54,7 +56,7 @@ def answer_complaint(*, complaint: Complaint, answer: str, user: User | None = N
     Raises:
         BusinessRuleError: The complaint is already answered.
     """
-    complaint = Complaint.objects.select_for_update(of=("self",)).get(pk=complaint.pk)
+    complaint = lock_record(complaint)
     check_unanswered(complaint)
     complaint.answer = answer.strip()
     complaint.answered_on = today()
@@ -83,7 +85,7 @@ def check_not_done(improvement: Improvement) -> None:
 @transaction.atomic
 def finish_improvement(*, improvement: Improvement, effect: str, user: User | None = None) -> Improvement:
     """Mark an improvement action as done with its effect, or raise BusinessRuleError if it already is."""
-    improvement = Improvement.objects.select_for_update(of=("self",)).get(pk=improvement.pk)
+    improvement = lock_record(improvement)
     check_not_done(improvement)
     improvement.done_on = today()
     improvement.effect = effect.strip()
@@ -101,7 +103,7 @@ def check_done(improvement: Improvement) -> None:
 @transaction.atomic
 def reopen_improvement(*, improvement: Improvement, user: User | None = None) -> Improvement:
     """Mark an improvement action as not done. Its effect is cleared but stays in the audit log."""
-    improvement = Improvement.objects.select_for_update(of=("self",)).get(pk=improvement.pk)
+    improvement = lock_record(improvement)
     check_done(improvement)
     old_effect = improvement.effect
     improvement.done_on = None
@@ -181,8 +183,7 @@ def answer_needs(*, registration: Registration, answer: str, user: User | None =
     Raises:
         BusinessRuleError: There is no request, the session has started, or the person is no longer coming.
     """
-    locked = Registration.objects.select_for_update(of=("self",)).select_related("session__course", "person")
-    registration = locked.get(pk=registration.pk)
+    registration = lock_record(registration, Registration.objects.select_related("session__course", "person"))
     if not registration.needs:
         raise BusinessRuleError("Cette personne a retiré sa demande d’aménagement.")
     if not can_answer_needs(registration):
@@ -213,83 +214,30 @@ def get_sessions_due_for_feedback(after: timedelta) -> QuerySet[CourseSession]:
 
 
 def request_partner_opinions() -> int:
-    """Send the feedback requests that are due to trainers and employers. Return the number of e-mails."""
-    sent_count = 0
+    """Send the feedback requests that are due to trainers and employers. Return how many there are."""
+    asked_count = 0
     for session in get_sessions_due_for_feedback(TRAINERS_AFTER):
-        source = PartnerOpinion.Source.TRAINER
-        for person in sorted(get_session_trainers(session), key=lambda person: person.pk):
-            if _request_opinion(session, source, person, person.preferred_email, person=person):
-                sent_count += 1
+        trainer_ids = {person.pk for person in get_session_trainers(session) if person.preferred_email}
+        asked_count += _request_opinions(session, PartnerOpinion.Source.TRAINER, "person_id", trainer_ids)
     for session in get_sessions_due_for_feedback(EMPLOYERS_AFTER):
-        source = PartnerOpinion.Source.EMPLOYER
-        employer_ids = session.registrations.filter(state=State.ATTENDED).values("organisation")
-        for employer in Organisation.objects.filter(pk__in=employer_ids).order_by("pk"):
-            if _request_opinion(session, source, employer, employer.email, organisation=employer):
-                sent_count += 1
-    return sent_count
-
-
-@transaction.atomic
-def _request_opinion(
-    session: CourseSession,
-    source: str,
-    recipient: Person | Organisation,
-    email: str | None,
-    **respondent: Any,
-) -> bool:
-    """E-mail a feedback request unless one was already sent, and return whether this call sent it."""
-    if not email:
-        return False
-    opinion, created = PartnerOpinion.objects.get_or_create(session=session, source=source, **respondent)
-    if created:
-        queue_email(
-            kind="quality.partner_opinion",
-            to=email,
-            template="training/quality/emails/partner_opinion.html",
-            context={
-                "opinion": opinion,
-                "title": session.course.public_title(),
-                "when": session.when,
-                "address": PartnerOpinionLink(opinion).url,
-            },
-            recipient=recipient,
-            key=f"partner_opinion:{opinion.pk}",
+        seats = session.registrations.filter(state=State.ATTENDED, organisation__email__gt="")
+        employer_ids = set(seats.values_list("organisation", flat=True))
+        asked_count += _request_opinions(
+            session, PartnerOpinion.Source.EMPLOYER, "organisation_id", employer_ids
         )
-    return created
-
-
-class PartnerOpinionLink(PersonalLink):
-    """The personal link through which a trainer or an employer gives feedback on a session."""
-
-    purpose = "quality.partner_opinion"
-    url_name = "training_partner_opinion"
-    max_age = timedelta(days=90)
-    ends_with_unverified_email = False
-
-    @classmethod
-    def get_queryset(cls) -> QuerySet[PartnerOpinion]:
-        opinions = PartnerOpinion.objects.exclude(person=None, organisation=None)
-        return opinions.select_related("session__course", "person", "organisation")
-
-    def get_recipient(self) -> Person | None:
-        return self.target.person
-
-    def get_required_email(self) -> str:
-        employer = self.target.organisation
-        return employer.email if employer and not self.person else super().get_required_email()
+    return asked_count
 
 
 @transaction.atomic
-def record_partner_opinion(*, opinion: PartnerOpinion, mark: int, comment: str) -> PartnerOpinion:
-    """Save a trainer's or employer's feedback, or raise BusinessRuleError if they have already answered."""
-    opinion = PartnerOpinion.objects.select_for_update(of=("self",)).get(pk=opinion.pk)
-    if opinion.answered_on:
-        raise BusinessRuleError("Vous avez déjà répondu. Merci.")
-    opinion.mark = mark
-    opinion.comment = comment
-    opinion.answered_on = today()
-    opinion.save()
-    return opinion
+def _request_opinions(session: CourseSession, source: str, column: str, keys: set[int]) -> int:
+    """Ask those of some trainers or employers who have not been asked about a session."""
+    lock_record(session)
+    missing = keys - set(session.partner_opinions.values_list(column, flat=True))
+    opinions = [
+        PartnerOpinion(session=session, source=source, due_on=today() + RESPONSE_PERIOD, **{column: key})
+        for key in sorted(missing)
+    ]
+    return ask(kind=get_kind(PartnerOpinion), campaign=session, requests=opinions) if opinions else 0
 
 
 # Data entered for official declarations.

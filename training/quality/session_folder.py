@@ -269,7 +269,7 @@ def _feedback(session: CourseSession) -> Iterator[dict]:
         ["Objectif", "Avant", "Après"],
         rows,
     )
-    partner_opinions = PartnerOpinion.objects.filter(session=session).exclude(answered_on=None)
+    partner_opinions = PartnerOpinion.objects.filter(session=session).exclude(answered_at=None)
     rows = [
         [
             opinion.person or opinion.organisation or opinion.get_source_display(),

@@ -265,7 +265,7 @@ def give_registrations(cast):
     seats.create_seat(coming, cast.doctor, ticket_type=ticket, **employer)
     both = {"person": cast.doctor, "organisation": cast.hospital}
     create_row("quality.Complaint", **both)
-    create_row("quality.PartnerOpinion", session=past, answered_on=today(), **both)
+    create_row("quality.PartnerOpinion", session=past, answered_at=factories.now(), **both)
     TrainingNeed.objects.create(subject="L’annonce", **both)
     create_row("billing.BillingDocument", session=past, person=cast.doctor, kind="agreement")
 

@@ -60,7 +60,6 @@ _AFTER_RETIREMENT = {
     "CalendarFeedLink",
     "CalendarPageLink",
     "MinutesLink",
-    "PartnerOpinionLink",
     "RegistrationLink",
 }
 #: By kind of event, the person's own links that go on working.

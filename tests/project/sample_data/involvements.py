@@ -94,7 +94,7 @@ def create_training_rows(person, hospital):
     TrainingProvider.objects.update(organisation=hospital)
     Funder.objects.update(siren=hospital.siret[:9])
     InvoicedSeat.objects.update(employer=hospital)
-    PartnerOpinion.objects.update(organisation=hospital, answered_on=factories.today())
+    PartnerOpinion.objects.update(organisation=hospital, answered_at=factories.now())
 
 
 def create_newsletter_rows(person):

@@ -12,7 +12,7 @@ from training.quality.models import (
     TrainerDocument,
     WelcomeDocument,
 )
-from training.quality.services import PartnerOpinionLink
+from training.quality.request_kinds import PartnerOpinionLink
 
 
 def populate(canary):
@@ -33,7 +33,7 @@ def populate(canary):
     )
     cv.file.save("cv.pdf", ContentFile(b"%PDF-1.4 " + canary.encode()))
     PartnerOpinion.objects.create(
-        session=get_session(), source="trainer", person=get_first_registration().person
+        session=get_session(), source="trainer", person=get_first_registration().person, due_on="2099-01-01"
     )
 
 

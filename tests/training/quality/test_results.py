@@ -60,8 +60,8 @@ def test_trainer_is_surveyed_next_day_and_employer_after_three_months(
     assert services.request_partner_opinions() == 1
     link = extract_link(get_emails_to("direction@exemple.invalid")[0], "/avis-partenaire/")
     assert "dans votre établissement" in client.get(link).text
-    assert "Merci" in client.post(link, {"mark": 4, "comment": "Une suite l’an prochain"}).text
-    assert "Merci" in client.post(link, {"mark": 1}).text
-    assert "Le réseau lira votre avis" in client.get(link).text
+    assert "Merci" in client.post(link, {"mark": 4, "comment": "Une suite l’an prochain"}, follow=True).text
+    assert "déjà enregistrée" in client.post(link, {"mark": 1}).text
     assert PartnerOpinion.objects.get(organisation=employer).mark == Decimal(4)
     assert "Une suite l’an prochain" in manager_client.get(reverse("training_partner_opinions")).text
+    assert "4 sur 5. Une suite" in manager_client.get(session.get_backoffice_url()).text

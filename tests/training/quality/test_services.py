@@ -7,6 +7,7 @@ import pytest
 
 from cms.backoffice.roles import Role
 from cms.core.dated import today
+from cms.requests.kinds import get_kind
 from tests import factories
 from tests.effects import record_effects
 from tests.training.factories import (
@@ -15,6 +16,7 @@ from tests.training.factories import (
 from tests.training.rows import create_hospital, create_nurse, create_seat, refused, reload, sent, update
 from training.quality import services
 from training.quality.models import Complaint, DpcSession, Improvement, PartnerOpinion, TraineeStatus
+from training.quality.request_kinds import PartnerOpinionLink
 
 pytestmark = pytest.mark.django_db
 
@@ -115,18 +117,23 @@ def test_trainers_are_asked_once_the_next_day_and_employers_after_three_months(
     assert effects.emails == [("quality.partner_opinion", address) for address in addresses]
 
 
-def test_partner_gives_one_opinion_and_its_link_ends_with_their_erasure(course):
-    create = partial(PartnerOpinion.objects.create, session=create_bare_session(course))
-    opinion, employer = (
-        create(source="trainer", person=create_nurse("Aubry")),
-        create(source="employer", organisation=create_hospital()),
-    )
-    create(source="trainer")
-    assert set(services.PartnerOpinionLink.get_queryset()) == {opinion, employer}
-    services.record_partner_opinion(opinion=opinion, mark=4, comment="Bien")
-    with refused("déjà répondu"):
-        services.record_partner_opinion(opinion=opinion, mark=1, comment="")
-    assert (reload(opinion).mark, reload(opinion).answered_on) == (4, today())
+def test_link_of_an_employer_ends_when_the_address_that_got_it_changes(course):
+    hospital = create_hospital(email="direction@chu.invalid")
+    create_seat(create_bare_session(course, days=-91), "Aubry", "attended", organisation=hospital)
+    services.request_partner_opinions()
+    token = PartnerOpinionLink(PartnerOpinion.objects.get()).token
+    assert PartnerOpinionLink.load(token)
+    update(hospital, email="accueil@chu.invalid")
+    assert PartnerOpinionLink.load(token) is None
+
+
+def test_opinion_is_not_awaited_of_a_duplicate_whose_other_record_has_answered(course):
+    create = partial(PartnerOpinion.objects.create, session=create_bare_session(course), due_on=today())
+    hospital = create_hospital()
+    create(organisation=hospital, answered_at=factories.now())
+    create(organisation=hospital)
+    trainer = create(person=create_nurse("Aubry"))
+    assert list(get_kind(PartnerOpinion).get_awaited()) == [trainer]
 
 
 def test_status_of_a_trainee_and_number_of_a_session_are_replaced_and_logged(course):

@@ -67,7 +67,7 @@ class PartnersReport(TableReport):
     about = "Les intervenants sont interrogés le lendemain d’une session, les employeurs trois mois après."
 
     def get_export_table(self):
-        answered = PartnerOpinion.objects.exclude(answered_on=None)
+        answered = PartnerOpinion.objects.exclude(answered_at=None)
         rows = [
             [
                 f"{opinion.get_source_display()} : {opinion.person or opinion.organisation or 'nom effacé'}",

@@ -11,10 +11,13 @@ from cms.backoffice.display import Tone, display_value, link, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.views.inspection import TableSection
 from cms.core.modules import is_available
+from cms.requests.backoffice.section import RequestsSection
+from cms.requests.kinds import get_kind
 from training.billing.services.fees import get_session_invoices
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.backoffice.sessions import SESSION_PARTS
 from training.catalogue.models import CourseSession
+from training.quality.models import PartnerOpinion
 from training.quality.rules import ProofKind
 from training.quality.session_folder import GENERATED_DOCUMENTS, build_session_zip, render_session_document
 from training.quality.session_proofs import SessionProofs, get_session_proofs
@@ -23,6 +26,7 @@ from training.registration.models import Registration
 
 #: The registration app already lists the tasks for this evidence on the same page.
 LISTED_ALREADY = (ProofKind.NAMES, ProofKind.ATTENDANCE, ProofKind.INVOICES)
+TAB = "Preuves"
 COMPLETE = status_tag("Complet", Tone.SUCCESS)
 LACKING = status_tag("À compléter", Tone.WARNING)
 
@@ -65,7 +69,12 @@ class ProofsPart(DetailPart):
                 if attachment.kind == proof
             ]
             rows.append([capfirst(proof.label), self.state(proof), display_value([*files, links])])
-        return [TableSection("Preuves pour l’audit", ["Pièce", "Statut", "Documents"], rows, tab="Preuves")]
+        sections = [TableSection("Preuves pour l’audit", ["Pièce", "Statut", "Documents"], rows, tab=TAB)]
+        kind = get_kind(PartnerOpinion)
+        if self.user.has_perm(kind.view_permission) and self.record.partner_opinions.exists():
+            heading = "Avis des intervenants et des employeurs"
+            sections.append(RequestsSection(kind, self.record, self.user, heading, tab=TAB))
+        return sections
 
     def state(self, proof: ProofKind) -> str:
         if proof not in self.proofs.gaps:

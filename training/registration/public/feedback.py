@@ -1,10 +1,16 @@
 """The anonymous feedback questionnaire of a session, opened by an e-mailed link."""
 
+from contextlib import suppress
+
 from django import forms
 from django.urls import path
+from django.views.generic import FormView
 
 from cms.core.cleaners import normalize_line
-from training.registration.public.questionnaires import QuestionnaireForm, QuestionnaireView
+from cms.core.errors import BusinessRuleError
+from cms.forms.views import ConcurrentEditsMixin
+from cms.links.views import PersonalLinkMixin
+from training.registration.public.questionnaires import QuestionnaireForm
 from training.registration.rules.feedback import STATEMENT_BY_FIELD
 from training.registration.services import feedback
 from training.registration.services.feedback import FeedbackLink
@@ -47,7 +53,10 @@ class CourseFeedbackForm(QuestionnaireForm):
         return normalize_line(self.cleaned_data["influence_note"])
 
 
-class OpinionPage(QuestionnaireView):
+class OpinionPage(PersonalLinkMixin, ConcurrentEditsMixin, FormView):
+    template_name = "training/registration/questionnaire.html"
+    invalid_link_template = "training/registration/invalid_link.html"
+    target_name = "invitation"
     link_class = FeedbackLink
     form_class = CourseFeedbackForm
 
@@ -57,11 +66,19 @@ class OpinionPage(QuestionnaireView):
         return super().get_form_kwargs() | {"stage": stage, "objectives": objectives}
 
     def get_context_data(self, **kwargs):
-        before = self.invitation.stage == feedback.Stage.BEFORE
-        return super().get_context_data(anonymous=True, before=before, **kwargs)
+        session = self.invitation.session
+        return {
+            "course_title": session.course.public_title(),
+            "session": session,
+            "answered": self.invitation.answered,
+            "before": self.invitation.stage == feedback.Stage.BEFORE,
+        } | super().get_context_data(**kwargs)
 
-    def save_answers(self, form):
-        feedback.record_answer(asked=self.invitation, **form.get_answer_fields())
+    def form_valid(self, form):
+        # A person who submits the form twice is thanked again, and their first answers are kept.
+        with suppress(BusinessRuleError):
+            feedback.record_answer(asked=self.invitation, **form.get_answer_fields())
+        return self.render_to_response(self.get_context_data(form=form, answered=True))
 
 
 urlpatterns = [path("<str:token>/", OpinionPage.as_view(), name="training_opinion")]
