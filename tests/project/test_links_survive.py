@@ -52,8 +52,8 @@ from tests.project.sample_data import steering as steering_data
 from tests.project.sample_data import training as training_data
 from tests.project.sample_urls import get_first_row, get_page, get_requested_review
 from training.billing.services.card import SeatPaymentLink
+from training.charter.request_kinds import InterestsLink
 from training.charter.services.approval import SigningLink
-from training.charter.services.interests import InterestsLink
 from training.quality.models import PartnerOpinion
 from training.quality.request_kinds import PartnerOpinionLink
 from training.registration.models import FeedbackInvitation

@@ -156,7 +156,7 @@ def test_need_complaint_and_opinion_name_the_other_side(course, manager):
         f"Réclamation, à traiter d’ici le {complaint.due_on:%d/%m/%Y}"
     ]
     assert read_thread(hospital, manager, "partner_opinion") == [
-        f"Avis sur une formation : {session} | 4 sur 5. | Réponse reçue"
+        f"Avis sur une formation : {session} | Réponse reçue | 4 sur 5."
     ]
 
 

@@ -4,6 +4,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Left
 from django.utils.html import format_html
 
+from association.correspondence.requests.involvement import RequestInvolvement
 from association.involvements.asking import Asking, Link, Period
 from association.involvements.events import ALL_EVENTS, EventKind
 from association.involvements.qualifiers import Choices
@@ -13,23 +14,21 @@ from cms.backoffice.display import link_to_record
 from training.catalogue.qualifiers import build_course_qualifier
 from training.charter.models import Funder, ProgrammeInterest
 from training.charter.outcomes import KeepFunder
+from training.charter.request_kinds import InterestsRequest
 
 
 @register
-class DeclaredInterests(Involvement[ProgrammeInterest]):
+class DeclaredInterests(RequestInvolvement[ProgrammeInterest]):
     """The sentence tells that the person answered. The interests themselves stay in the funding file."""
 
+    kind_class = InterestsRequest
     code = "programme_interest"
     label = "Liens d’intérêts déclarés pour une formation"
     noun = "une déclaration d’intérêts remise pour une formation"
     qualifiers = (build_course_qualifier("charter__course"),)
-    model = ProgrammeInterest
-    permissions = ("charter.view_fundingcharter",)
     topic = Topic.TRAINING
-    person = ("person",)
-    start = "answered_at"
-    related = ("charter__course",)
-    unaffected_by = ALL_EVENTS
+    can_be_current = False
+    past_values = {}
 
     def get_rows(self) -> QuerySet[ProgrammeInterest]:
         """Each version of a funding file copies the answers of the one before. Keep the last copy."""
@@ -37,9 +36,16 @@ class DeclaredInterests(Involvement[ProgrammeInterest]):
             person=OuterRef("person"), answered_at=OuterRef("answered_at"), pk__gt=OuterRef("pk")
         )
         copies = copies.filter(charter__course=OuterRef("charter__course"))
-        return ProgrammeInterest.objects.filter(~Exists(copies), answered_at__isnull=False)
+        is_answer = Q(~Exists(copies), answered_at__isnull=False)
+        return super().get_rows().filter(is_answer | self.kind.get_awaited_filter())
+
+    def filter_by_period(self, rows: QuerySet, period: Period, asking: Asking) -> QuerySet:
+        """A list finds those who declared, not those who were only asked."""
+        return super().filter_by_period(rows.exclude(answered_at=None), period, asking)
 
     def describe(self, row: ProgrammeInterest, reading: Reading) -> Sentence:
+        if not row.answered_at:
+            return super().describe(row, reading)
         course = link_to_record(row.charter, str(row.charter.course))
         return Sentence(format_html("Déclaration d’intérêts remise pour « {} »", course))
 

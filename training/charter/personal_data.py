@@ -31,7 +31,7 @@ declare_table(
     person=("person",),
     export_columns={
         "Formation": "charter__course",
-        "Demandé le": "asked_at",
+        "Dernier e-mail le": "sent_at",
         "Répondu le": "answered_at",
         "Rapport avec le sujet": "relevance",
         "Mesure prise": "mitigation",

@@ -25,6 +25,7 @@ from cms.site.pages.serving.cacheable import cacheable
 from cms.site.pages.serving.page_lookup import get_public_page_or_404
 from training.charter import register
 from training.charter.models import FundingCharter, FundingRegisterPage
+from training.charter.request_kinds import InterestsLink
 from training.charter.services import interests
 from training.charter.services.content import has_valid_declaration
 from training.charter.signing_page import SignCharterView
@@ -132,7 +133,7 @@ class DeclareInterestsView(BaseDeclarationLinkView):
 
     url_name = "programme_interests"
     template_name = "training/charter/interests.html"
-    link_class = interests.InterestsLink
+    link_class = InterestsLink
     target_name = "interest"
     invalid_link_template = "training/charter/interests_over.html"
 

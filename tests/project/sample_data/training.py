@@ -15,9 +15,9 @@ from training.charter.models import (
     FundingRegisterPage,
     IndependenceThresholds,
 )
+from training.charter.request_kinds import InterestsLink
 from training.charter.services import funders, interests, received, texts
 from training.charter.services.approval import SigningLink
-from training.charter.services.interests import InterestsLink
 from training.charter.services.versions import open_version
 
 ONLINE = "Annoncer une maladie grave"

@@ -12,6 +12,7 @@ from tests.factories import UserFactory
 from tests.training import factories as training_factories
 from tests.training.charter.test_charter_lifecycle import LINK
 from training.catalogue.models import CourseTrainer
+from training.charter.request_kinds import InterestsLink
 from training.charter.services import interests
 from training.charter.services.content import latest_charter
 from training.charter.services.self_declaration import publish_on_declaration
@@ -40,10 +41,10 @@ def test_speaker_asked_to_renew_a_declaration_gets_the_form(client, site):
     training_factories.declare_team_interests(latest_charter(course))
     InterestDeclaration.objects.update(valid_until=today() + timedelta(days=40))
     later = with_same_speaker(course, days=50)
-    [request] = interests.request_missing_declarations(charter=later).sent
+    assert len(interests.request_missing_declarations(charter=later).sent) == 1
     answered = latest_charter(course).interests.get()
-    assert "est enregistrée" in client.get(interests.InterestsLink(answered).path).text
-    assert "Déclarez vos liens" in client.get(interests.InterestsLink(request).path).text
+    assert "est enregistrée" in client.get(InterestsLink(answered).path).text
+    assert "Déclarez vos liens" in client.get(InterestsLink(later.interests.get()).path).text
 
 
 def test_speaker_with_interests_joins_a_live_course_at_once():

@@ -52,7 +52,7 @@ class RequestInterestsView(TransitionView):
         if not requests.sent:
             if requests.without_email:
                 raise BusinessRuleError(warning)
-            raise BusinessRuleError("Toutes les déclarations sont à jour : aucune demande à envoyer.")
+            raise BusinessRuleError("Chacun a une déclaration à jour, ou a déjà reçu un e-mail aujourd’hui.")
         if requests.without_email:
             messages.warning(self.request, warning)
         return self.object

@@ -135,7 +135,7 @@ class CharterPart(DetailPart):
         if missing == {CharterRequirement.EXAMINATION}:
             return "Examiner les liens d’intérêts", get_form_url(charter, "intervenants")
         if missing - {CharterRequirement.EXAMINATION} == {CharterRequirement.DECLARATION}:
-            were_asked = charter.interests.filter(asked_at__isnull=False).exists()
+            were_asked = charter.interests.filter(sent_at__isnull=False).exists()
             label = "Relancer les intervenants" if were_asked else "Demander les déclarations manquantes"
             return label, reverse("fundingcharter:demander", args=[charter.pk])
         return "Compléter le financement", get_form_url(charter)

@@ -164,7 +164,7 @@ class FundingFileForm(SellerDetailsForm):
             "budget": charter.budget,
             "nothing_received": charter.nothing_received,
             "commitments": list(charter.commitments),
-            "ask": any(interest.asked_at is None for interest in waiting),
+            "ask": any(interest.sent_at is None for interest in waiting),
             "notify": True,
         }
         if signer := approval.propose_signer(charter, user):

@@ -96,7 +96,8 @@ class RequestDeclarationView(InterestActionView):
     ]
 
     def perform(self, data):
-        return interests.request_declaration(interest=self.row, user=self.request.user).charter
+        interests.request_declaration(interest=self.row, user=self.request.user)
+        return self.row.charter
 
 
 #: Using a paper declaration requires the same permission as reading it on a person's detail page.

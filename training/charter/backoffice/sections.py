@@ -17,6 +17,7 @@ from cms.backoffice.display import Tone, status_tag
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.views.inspection import TableSection
 from cms.core.french import euros, format_count, format_list, french_date
+from cms.requests.kinds import get_kind
 from training.charter.backoffice.missing_items import STEPS, describe_step, get_form_url, get_step_url
 from training.charter.backoffice.payments import can_invoice, describe_payment
 from training.charter.backoffice.row_actions import READ_DECLARATIONS_PERMISSION
@@ -46,6 +47,7 @@ class SpeakersSection(TableSection):
     """The declarations of the team, with the button that asks for those that are missing."""
 
     ask_url: str = ""
+    requests_url: str = ""
     template_name = "training/charter/backoffice/speakers.html"
 
 
@@ -183,6 +185,9 @@ def build_speakers_sections(charter: FundingCharter, user: User) -> list[TableSe
     section = SpeakersSection(title, [*headings, "Actions"], rows)
     if can_change and not all(has_valid_declaration(interest) for _, interest in team):
         section.ask_url = reverse("fundingcharter:demander", args=[charter.pk])
+    kind = get_kind(ProgrammeInterest)
+    if any(interest and interest.due_on for _, interest in team):
+        section.requests_url = kind.get_campaign_url(charter)
     return [section] if rows else []
 
 
@@ -196,8 +201,8 @@ def _build_signed_member_row(member: dict) -> list[str]:
 def declaration_label(interest: ProgrammeInterest | None) -> str:
     """Describe the state of a person's declaration of interests, in French."""
     if interest is None or interest.declaration is None:
-        asked_at = interest.asked_at if interest else None
-        return f"Demandés le {french_date(asked_at)}" if asked_at else "À demander"
+        sent_on = interest.sent_on if interest else None
+        return f"Demandés le {french_date(sent_on)}" if sent_on else "À demander"
     declaration = interest.declaration
     if not has_valid_declaration(interest):
         return f"Déclaration du {french_date(declaration.declared_on)}, à renouveler"

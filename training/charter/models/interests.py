@@ -5,10 +5,11 @@ from django.db.models import Q
 
 from association.people.models import InterestDeclaration, Person
 from cms.core.account_field import account_field
+from cms.requests.models import DatedRequest
 from training.charter.models.charters import FundingCharter
 
 
-class ProgrammeInterest(models.Model):
+class ProgrammeInterest(DatedRequest):
     """The request for, and assessment of, one team member's declaration of interests for a charter.
 
     The declaration itself belongs to the person (people.InterestDeclaration). They submit it through a signed
@@ -39,9 +40,6 @@ class ProgrammeInterest(models.Model):
         InterestDeclaration, models.SET_NULL, null=True, related_name="+", verbose_name="déclaration"
     )
     email = models.EmailField("demande envoyée à", blank=True)
-    emails_sent = models.PositiveSmallIntegerField("courriers", default=0)
-    asked_at = models.DateTimeField("demandé le", null=True)
-    answered_at = models.DateTimeField("répondu le", null=True)
 
     relevance = models.CharField("rapport avec le sujet", max_length=10, choices=Relevance, blank=True)
     mitigation = models.CharField("mesure prise", max_length=10, choices=Mitigation, blank=True)

@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, check_length
+from cms.core.locks import lock_record
 from training.charter.models import CharterText, Funder, FunderSignature
 from training.charter.rules.checksum import compute_checksum
 
@@ -36,7 +37,7 @@ def sign_text(
         BusinessRuleError: The text is not adopted, the date is before its adoption or in the future, or the
             funder has already signed this version.
     """
-    funder = Funder.objects.select_for_update().get(pk=funder.pk)
+    funder = lock_record(funder, full=True)
     if text is None or text.adopted_on is None:
         raise BusinessRuleError("Ce texte ne peut pas être signé tant qu’il n’est pas adopté.")
     if not text.adopted_on <= signed_on <= timezone.localdate():
@@ -76,7 +77,7 @@ def request_kind_change(
         BusinessRuleError: Nothing would change, the reason or SIREN is missing, or another funder has this
             SIREN.
     """
-    funder = Funder.objects.select_for_update().get(pk=funder.pk)
+    funder = lock_record(funder, full=True)
     if (kind, siren) == (funder.kind, funder.siren):
         raise BusinessRuleError(f"{funder} a déjà cette nature et ce n° SIREN.")
     if not siren or not reason.strip():
@@ -117,7 +118,7 @@ def decide_kind_change(
     Raises:
         BusinessRuleError: No request is pending, the user made the request, or it has changed since.
     """
-    funder = Funder.objects.select_for_update().get(pk=funder.pk)
+    funder = lock_record(funder, full=True)
     check_has_kind_request(funder)
     if user is not None and funder.asked_by_id == user.pk:
         raise BusinessRuleError(

@@ -2,12 +2,9 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from datetime import timedelta
 from typing import Any
 
 from django.db import transaction
-from django.db.models import QuerySet
-from django.utils import timezone
 
 from association.people.models import InterestDeclaration, Person, User
 from association.people.models.interests import hash_declarant_email
@@ -19,10 +16,13 @@ from association.people.services.declarations import (
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
-from cms.links.tokens import RevocableLink
-from cms.mail.services import queue_email
+from cms.core.locks import lock_records
+from cms.requests.kinds import get_kind
+from cms.requests.sending import mark_sent
+from cms.requests.services import ask_again, get_requests_to_remind, remind, set_answered
 from training.catalogue.models import Course
 from training.charter.models import FundingCharter, ProgrammeInterest
+from training.charter.request_kinds import RESPONSE_PERIOD
 from training.charter.rules.lifecycle import CharterState
 from training.charter.services.content import get_charter_interests, has_interests, has_valid_declaration
 from training.charter.services.transitions import (
@@ -33,47 +33,6 @@ from training.charter.services.transitions import (
 from training.charter.services.turns import notify_preparers
 
 Relevance = ProgrammeInterest.Relevance
-
-
-class InterestsLink(RevocableLink):
-    """The personal link through which a trainer declares their interests for a charter."""
-
-    purpose = "charter.interests"
-    url_name = "programme_interests"
-    max_age = timedelta(days=60)
-
-    @classmethod
-    def get_queryset(cls) -> QuerySet[ProgrammeInterest]:
-        return ProgrammeInterest.objects.select_related("charter__course", "person", "declaration")
-
-    @classmethod
-    def get_target(cls, pk: int) -> ProgrammeInterest | None:
-        """Return the row of the link or, if an update of the course has replaced it, the one that follows."""
-        interest = super().get_target(pk)
-        if interest is None or interest.charter.state != CharterState.AMENDED:
-            return interest
-        rows = cls.get_queryset().filter(
-            person=interest.person_id, charter__course=interest.charter.course_id
-        )
-        return rows.order_by("charter__version").last()
-
-    def get_recipient(self) -> Person:
-        return self.target.person
-
-    def get_data(self) -> str:
-        return hash_declarant_email(self.target.email)
-
-    def is_valid(self) -> bool:
-        interest = self.target
-        if interest.pk != self.original_target_id:
-            # After a merge, the link shows only what was declared under the address that it was sent to.
-            emails = interest.person.get_trusted_emails()
-            interest.email = next((email for email in emails if hash_declarant_email(email) == self.data), "")
-        return (
-            bool(interest.email)
-            and interest.charter.accepts_declarations
-            and not interest.person.has_departed()
-        )
 
 
 def check_accepts_declarations(charter: FundingCharter) -> None:
@@ -90,38 +49,34 @@ def _lock_for_declaration(charter: FundingCharter) -> FundingCharter:
 
 
 @transaction.atomic
-def request_declaration(*, interest: ProgrammeInterest, user: User | None = None) -> ProgrammeInterest:
-    """E-mail a team member the link to declare their interests.
+def request_declaration(*, interest: ProgrammeInterest, user: User | None = None) -> None:
+    """E-mail a team member the link to declare their interests, or to correct a valid declaration.
 
     Raises:
         BusinessRuleError: The person has no e-mail address, or the charter is signed.
     """
     charter = _lock_for_declaration(interest.charter)
-    interest = charter.interests.select_related("person").get(pk=interest.pk)
-    email = interest.person.preferred_email
-    if not email:
+    kind = get_kind(ProgrammeInterest)
+    interest = kind.prepare(charter.interests.all()).get(pk=interest.pk)
+    recipients = kind.get_recipients([interest]).get(interest.pk)
+    if not recipients:
         raise BusinessRuleError(f"{interest.person} n’a pas d’adresse e-mail : ajoutez-en une sur sa fiche.")
-    if interest.emails_sent and interest.email != email.lower():
-        InterestsLink.revoke(interest)
-    interest.email = email.lower()
-    interest.emails_sent += 1
-    interest.asked_at = timezone.now()
-    interest.save()
-    queue_email(
-        kind="charter.interests",
-        to=email,
-        template="training/charter/emails/interests.html",
-        context={
-            "person": interest.person,
-            "course": charter.course,
-            "token": InterestsLink(interest).token,
-            "again": interest.emails_sent > 1,
-        },
-        recipient=interest.person,
-        key=f"charter.interests:{interest.pk}:{interest.emails_sent}",
-    )
-    audit.record(charter, "charter.ask_interests", user=user, data={"person": interest.person_id})
-    return interest
+    if has_valid_declaration(interest):
+        interest.request_deadline = None  # Nothing is owed, so there is neither a deadline nor a reminder.
+        kind.send_email(interest, recipients[0])
+        mark_sent(kind, [interest])
+        audit.record(charter, "charter.ask_interests", user=user, data={"person": interest.person_id})
+    else:
+        _ask(charter, [interest], user)
+
+
+def _ask(charter: FundingCharter, interests: list[ProgrammeInterest], user: User | None) -> None:
+    if not interests:
+        return
+    check_accepts_declarations(charter)
+    rows = charter.interests.filter(pk__in=[interest.pk for interest in interests])
+    rows.update(asked_on=today(), due_on=today() + RESPONSE_PERIOD)
+    ask_again(kind=get_kind(ProgrammeInterest), campaign=charter, requests=interests, user=user)
 
 
 @dataclass(frozen=True)
@@ -139,21 +94,23 @@ def request_missing_declarations(
     """E-mail every team member whose declaration is missing or has expired.
 
     Args:
-        again: Whether to remind those who were already asked.
+        again: Whether to remind those who were already asked, unless they got an e-mail today.
     """
     charter = lock_charter(charter)
+    kind = get_kind(ProgrammeInterest)
     waiting = [
         interest
         for interest in charter.interests.select_related("person", "declaration")
-        if not has_valid_declaration(interest) and (again or interest.asked_at is None)
+        if not has_valid_declaration(interest) and (again or interest.sent_at is None)
     ]
     without_email = [interest.person for interest in waiting if not interest.person.preferred_email]
-    requested = [
-        request_declaration(interest=interest, user=user)
-        for interest in waiting
-        if interest.person.preferred_email
-    ]
-    return DeclarationRequests(sent=requested, without_email=without_email)
+    awaited = kind.get_awaited(charter)
+    reminded = get_requests_to_remind(kind, awaited) if again else []
+    if reminded:
+        remind(kind=kind, campaign=charter, user=user)
+    asked = [interest for interest in waiting if interest.person.preferred_email and interest not in awaited]
+    _ask(charter, asked, user)
+    return DeclarationRequests(sent=asked + reminded, without_email=without_email)
 
 
 def request_newcomers_declarations(charter: FundingCharter, user: User | None) -> None:
@@ -164,7 +121,7 @@ def request_newcomers_declarations(charter: FundingCharter, user: User | None) -
     if not signed.exists():
         return
     newcomers = get_charter_interests(charter).exclude(person__in=signed.values("person"))
-    for interest in newcomers.filter(asked_at=None):
+    for interest in newcomers.filter(sent_at=None):
         if interest.person.preferred_email and not has_valid_declaration(interest):
             request_declaration(interest=interest, user=user)
 
@@ -183,11 +140,9 @@ def answer_by_link(
             replaced after `interest` was loaded.
     """
     rows = ProgrammeInterest.objects.filter(person=interest.person_id)
-    # Courses are locked in key order, so that two speakers who answer at once cannot deadlock.
-    courses = Course.objects.filter(pk__in=rows.values("charter__course")).order_by("pk")
-    list(courses.select_for_update(of=("self",)).values_list("pk"))
+    lock_records(Course, rows.values_list("charter__course", flat=True))
     charter = _lock_for_declaration(interest.charter)
-    if not charter.interests.filter(pk=interest.pk, asked_at=interest.asked_at).exists():
+    if not charter.interests.filter(pk=interest.pk, sent_at=interest.sent_at).exists():
         raise BusinessRuleError("Ce lien vient d’être remplacé.")
     declaration = declare_interests(
         person=interest.person,
@@ -230,7 +185,7 @@ def _receive_declaration(interest: ProgrammeInterest, declaration: InterestDecla
     if charter.is_signed:
         return
     is_last = all(map(has_valid_declaration, get_charter_interests(charter)))
-    is_preparers_turn = has_interests(row) or (is_last and row.asked_at is not None)
+    is_preparers_turn = has_interests(row) or (is_last and row.sent_at is not None)
     if was_submitted or (is_news and is_preparers_turn and not _has_no_funding(charter)):
         notify_preparers(charter, "training/charter/emails/declared.html", interest=row)
 
@@ -276,7 +231,7 @@ def _attach_declaration(
     """Attach a declaration and clear the previous examination, which no longer applies."""
     row = charter.interests.get(pk=interest.pk)
     row.declaration = declaration
-    row.answered_at = timezone.now()
+    set_answered(row, noted_by=user)
     row.relevance = ""
     row.mitigation = ""
     row.note = ""

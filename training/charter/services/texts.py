@@ -11,6 +11,7 @@ from django.db import transaction
 from cms.core import audit
 from cms.core.dated import check_not_future
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from training.charter.models import CharterText, Commitment
 
 if TYPE_CHECKING:
@@ -62,7 +63,7 @@ def adopt(
             commitments or decision are missing; or the date is in the future or not after the previous
             adoption.
     """
-    text = CharterText.objects.select_for_update().get(pk=text.pk)
+    text = lock_record(text, full=True)
     check_not_adopted(text)
     if read_as not in (None, hash_text(text)):
         raise BusinessRuleError("Ce texte vient d’être modifié : relisez-le, puis rouvrez cette page.")

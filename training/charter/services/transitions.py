@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from training.catalogue.models import Course
 from training.charter.models import FundingCharter
 from training.charter.rules.lifecycle import CharterAction, CharterState, next_state
@@ -16,7 +17,7 @@ if TYPE_CHECKING:
 
 def lock_course(course: Course) -> Course:
     """Lock the course row until the transaction ends and return it, to serialise changes to its charters."""
-    return Course.objects.select_for_update(of=("self",)).get(pk=course.pk)
+    return lock_record(course, full=True)
 
 
 def lock_charter(charter: FundingCharter) -> FundingCharter:

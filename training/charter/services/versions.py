@@ -116,8 +116,9 @@ def _copy_lines_and_interests(previous: FundingCharter, charter: FundingCharter)
             )
     copied_fields = (
         "person", "declaration", "relevance", "mitigation", "note", "examined_by", "examined_on",
-        "answered_at",
+        "answered_at", "noted_by",
     )  # fmt: skip
+    request_fields = ("person", "email", "asked_on", "sent_at", "next_email_on", "due_on")
     for interest in get_charter_interests(previous):
         # If the person has declared again since, sync_interests_with_team() attaches that declaration.
         latest = _get_reusable_declaration(interest.person_id)
@@ -125,11 +126,9 @@ def _copy_lines_and_interests(previous: FundingCharter, charter: FundingCharter)
             ProgrammeInterest.objects.create(
                 charter=charter, **{name: getattr(interest, name) for name in copied_fields}
             )
-        elif interest.asked_at and interest.declaration is None and latest is None:
+        elif interest.sent_at and interest.declaration is None and latest is None:
             # The request stays open, so that each update of the course does not send another.
-            request = {
-                name: getattr(interest, name) for name in ("person", "email", "emails_sent", "asked_at")
-            }
+            request = {name: getattr(interest, name) for name in request_fields}
             ProgrammeInterest.objects.create(charter=charter, **request)
 
 

@@ -6,9 +6,13 @@ from functools import partial
 import pytest
 from django.utils import timezone
 
+from association.people.models import PersonEmail
 from association.people.services.declarations import declare_interests
 from cms.core.dated import today
+from cms.requests.kinds import get_kind
+from cms.requests.sending import get_owed_answers, list_owed_answers
 from tests import factories
+from tests.clock import advance_clock
 from tests.effects import record_effects
 from tests.training.charter.services.helpers import LINK, TURN
 from tests.training.factories import (
@@ -20,17 +24,19 @@ from tests.training.factories import (
 )
 from tests.training.rows import refused, reload, update
 from training.catalogue.models import CourseTrainer
+from training.charter.models import ProgrammeInterest
+from training.charter.request_kinds import InterestsLink
 from training.charter.services import (
     content,
     interests,
     versions,
 )
 from training.charter.services.content import latest_charter
-from training.charter.services.interests import InterestsLink
 from training.charter.services.self_declaration import publish_on_declaration
 from training.charter.services.versions import open_version
 
 DAY = timedelta(days=1)
+KIND = get_kind(ProgrammeInterest)
 
 REQUEST = ("charter.interests", "intervenante@exemple.invalid")
 
@@ -48,31 +54,79 @@ def open_with_same_speaker(charter, title):
     return versions.update_charter(course=course)
 
 
+def ask(charter):
+    """Ask the only speaker, and return the token of their link."""
+    interests.request_declaration(interest=charter.interests.get())
+    return InterestsLink(charter.interests.get()).token
+
+
+def add_preferred_address(person):
+    PersonEmail.objects.filter(person=person).update(preferred=False)
+    PersonEmail.objects.create(person=person, address="autre@exemple.invalid", preferred=True)
+
+
 def test_request_is_emailed_each_time_and_a_new_address_ends_the_earlier_links(draft):
-    interest = draft.interests.get()
+    person = draft.interests.get().person
     with record_effects() as effects:
-        token = InterestsLink(interests.request_declaration(interest=interest)).token
-        interests.request_declaration(interest=interest)
-    assert (effects.actions, effects.emails) == (["charter.ask_interests"] * 2, [REQUEST] * 2)
-    assert ["Rappel" in message.subject for message in effects.messages] == [False, True]
+        token = ask(draft)
+        ask(draft)
+    assert (effects.actions, effects.emails) == (["requests.ask"] * 2, [REQUEST] * 2)
     assert InterestsLink.load(token)
-    interest.person.emails.update(address="autre@exemple.invalid")
-    assert (interests.request_declaration(interest=interest).emails_sent, InterestsLink.load(token)) == (
-        3,
-        None,
-    )
-    interest.person.emails.all().delete()
+    add_preferred_address(person)
+    advance_clock(DAY)
+    assert InterestsLink.load(ask(draft))
+    assert InterestsLink.load(token) is None
+    person.emails.all().delete()
     with refused("pas d’adresse"):
-        interests.request_declaration(interest=interest)
+        ask(draft)
+
+
+def test_reminder_to_another_address_shows_only_what_was_declared_under_it(draft):
+    token = ask(draft)
+    person = draft.interests.get().person
+    add_preferred_address(person)
+    [owed] = list_owed_answers(KIND, KIND.get_awaited())
+    reminded = KIND.get_link(owed.request, owed.recipient).token
+    assert [InterestsLink.load(sent).target.email for sent in (token, reminded)] == [
+        "intervenante@exemple.invalid",
+        "autre@exemple.invalid",
+    ]
+
+
+def test_account_is_given_the_link_only_if_it_verified_that_address_itself(draft):
+    ask(draft)
+    person = draft.interests.get().person
+    counts = []
+    for email in ("autre@exemple.invalid", "intervenante@exemple.invalid"):
+        update(person, user=factories.UserFactory(email=email, verified=True))
+        counts.append(len(get_owed_answers(reload(person))))
+    update(reload(person).user, address_given_at=timezone.now())
+    assert (counts, get_owed_answers(reload(person))) == ([0, 1], [])
+
+
+def test_link_sent_to_correct_a_valid_declaration_is_not_owed(draft):
+    answer(draft)
+    with record_effects() as effects:
+        token = ask(draft)
+    assert (effects.actions, effects.emails) == (["charter.ask_interests"], [REQUEST])
+    assert InterestsLink.load(token).target.answered_at
+    assert not KIND.get_awaited()
+
+
+def test_request_that_a_new_version_copies_is_awaited_once(draft, manager):
+    publish_on_declaration(charter=draft, user=manager)
+    following = open_version(course=draft.course)
+    assert list(KIND.get_awaited()) == [following.interests.get()]
 
 
 def test_only_missing_declarations_are_requested_and_again_only_if_asked(submitted):
     for email in ("nouveau@exemple.invalid", None):
         member = CourseTrainer.objects.create(course=submitted.course, trainer=create_trainer(email=email))
     charter = versions.update_charter(course=submitted.course)
-    requests = [
-        interests.request_missing_declarations(charter=charter, again=again) for again in (False, False, True)
-    ]
+    requests = []
+    for again in (False, False, True):
+        requests.append(interests.request_missing_declarations(charter=charter, again=again))
+        advance_clock(DAY)
     assert [len(request.sent) for request in requests] == [1, 0, 1]
     assert requests[0].without_email == [member.trainer.person]
 
@@ -87,7 +141,7 @@ def test_link_and_answers_end_with_the_signature(published):
 def test_link_needs_a_request_and_a_person_who_has_not_left(draft):
     stale = draft.interests.get()
     assert InterestsLink.load(InterestsLink(stale).token) is None
-    token = InterestsLink(interests.request_declaration(interest=stale)).token
+    token = ask(draft)
     with refused("remplacé"):
         interests.answer_by_link(interest=stale, nothing_to_declare=True)
     update(stale.person, departed_on=today(), departure_reason="left")
@@ -102,7 +156,7 @@ def test_preparers_of_a_funded_course_are_told_once_of_interests_or_of_the_last_
     draft, budget, was_asked, links, is_told
 ):
     update(draft, budget=budget)
-    draft.interests.update(asked_at=timezone.now() if was_asked else None)
+    draft.interests.update(sent_at=timezone.now() if was_asked else None)
     assert answer(draft, links) == ([TURN] if is_told else [])
     assert answer(draft, links) == []
 
@@ -192,7 +246,7 @@ def test_somebody_else_examines_the_declaration_that_they_read_and_mitigates_a_r
 def test_preparers_of_a_course_with_a_funding_line_are_told_only_of_the_last_answer(draft):
     CourseTrainer.objects.create(course=draft.course, trainer=create_trainer())
     add_funding_line(versions.update_charter(course=draft.course).course, create_funder(signed=False))
-    draft.interests.update(asked_at=timezone.now())
+    draft.interests.update(sent_at=timezone.now())
     emails = []
     for interest in draft.interests.all():
         with record_effects() as effects:

@@ -29,7 +29,7 @@ def test_declaration_publishes_without_the_unread_budget_and_asks_the_speakers(d
         "0.00",
     )
     assert "aucune promotion" in charter.content["commitments"][0][0]
-    assert effects.actions[:3] == ["charter.ask_interests", "charter.self_declare", "charter.publish"]
+    assert effects.actions[:3] == ["requests.ask", "charter.self_declare", "charter.publish"]
     assert effects.emails == [("charter.interests", "intervenante@exemple.invalid")]
     with refused("est signé"):
         publish_on_declaration(charter=charter, user=manager)

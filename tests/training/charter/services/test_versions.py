@@ -106,10 +106,10 @@ def test_amendment_takes_the_newer_declaration_of_a_speaker_and_drops_an_expired
     amendment = open_version(course=published.course)
     assert amendment.interests.get().declaration == newer
     amendment.delete()
-    published.interests.update(asked_at=timezone.now())
+    published.interests.update(sent_at=timezone.now())
     InterestDeclaration.objects.update(declared_on=today() - DAY, valid_until=today())
     interest = open_version(course=published.course).interests.get()
-    assert (interest.declaration, interest.asked_at) == (None, None)
+    assert (interest.declaration, interest.sent_at) == (None, None)
 
 
 def test_change_of_the_signed_programme_opens_an_amendment_unless_the_course_is_withdrawn(published):
