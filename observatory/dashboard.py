@@ -28,7 +28,6 @@ from observatory.models import (
     Sentinel,
     Submission,
 )
-from observatory.sentinels import rules as sentinels_rules
 from observatory.sentinels.models import build_is_urgent
 from observatory.uploads import regional
 
@@ -89,12 +88,12 @@ def late_deliveries() -> DashboardPanel:
 
 @dashboard.register(permission="observatory.change_cycle")
 def cycle_to_finish(user: User) -> DashboardPanel | None:
-    cycle = Cycle.objects.current()
-    if cycle is None or today() < cycle.opened_on + sentinels_rules.CALLS:
+    cycle = Cycle.objects.awaiting_synthesis()
+    if cycle is None or (today() < cycle.calls_start_on and not cycle.closed_on):
         return None
     url = cycle.get_backoffice_url()
-    unanswered = cycle.answers.filter(answered_at=None).count()
-    if unanswered and today() <= cycle.closes_on:
+    unanswered = cycle.count_silent()
+    if unanswered and today() <= cycle.due_on and not cycle.closed_on:
         return DashboardPanel("Sentinelles à appeler", unanswered, url, [(str(cycle), url)])
     return DashboardPanel("Synthèse des sentinelles à publier", 1, url, [(str(cycle), url)])
 

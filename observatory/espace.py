@@ -10,7 +10,7 @@ from django.views.generic import TemplateView
 from association.people.espace.pages import PersonalAreaMixin
 from care.boards.querysets import get_managed_organisation_ids
 from observatory.models import ObservatoryPage, Submission
-from observatory.submissions.services import SubmissionLink
+from observatory.submissions.request_kinds import SubmissionLink
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -23,7 +23,8 @@ def get_user_submissions(user: User) -> QuerySet[Submission]:
         organisation__parent__in=organisations
     )
     return (
-        submissions.select_related("collection", "organisation")
+        submissions.filter(withdrawn_on=None)
+        .select_related("collection", "organisation")
         .defer("cells", "comment")
         .order_by("-collection__year", "pk")
     )

@@ -1,4 +1,4 @@
-"""The observatory's menu entries and tasks in Mon espace: counts to upload, submissions and reports."""
+"""The observatory's menu entries and tasks in Mon espace: counts to upload, and reports."""
 
 from django.http import HttpRequest
 from django.urls import reverse
@@ -12,12 +12,9 @@ from association.people.espace.registry import (
     register_espace_panel,
 )
 from care.espace_menu import can_manage_boards
-from cms.core.dated import today
 from observatory.activity import rules
 from observatory.activity.services import get_boards_to_submit, get_due_fortnight
-from observatory.espace import get_user_submissions
 from observatory.models import Extract
-from observatory.submissions.services import SubmissionLink
 from observatory.uploads.directory import get_monitored_boards
 
 
@@ -40,27 +37,6 @@ def counts_to_deposit(request: HttpRequest) -> EspacePanel | None:
         title = f"Activité des RCP {rules.format_fortnight(due)}"
         return EspacePanel(title, text, reverse("espace_activity_upload"), "Transmettre")
     return None
-
-
-@register_espace_panel(order=34)
-def submissions_to_fill(request: HttpRequest) -> list[EspacePanel] | None:
-    if not (is_representative(request) or can_manage_boards(request)):
-        return None
-    panels = []
-    for submission in get_user_submissions(request.user).pending():
-        status = f"{submission.get_state_display()}."
-        if submission.collection.due_on < today():
-            status += " La date limite est passée, mais vous pouvez encore répondre."
-        panels.append(
-            EspacePanel(
-                f"{submission.collection} : {submission.organisation}",
-                status,
-                SubmissionLink(submission, request.user.person).path,
-                "Ouvrir le formulaire",
-                submission.collection.due_on,
-            )
-        )
-    return panels
 
 
 register_entry(

@@ -3,9 +3,10 @@
 from collections.abc import Sequence
 
 from django.db.models import CharField, Exists, OuterRef, Q, QuerySet, Subquery, Value
-from django.db.models.functions import Cast, Coalesce, Concat
+from django.db.models.functions import Cast, Concat
 from django.utils.html import format_html
 
+from association.correspondence.requests.involvement import RequestInvolvement
 from association.involvements.asking import Asking
 from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
 from association.involvements.qualifiers import Choices, DateRange, Records, YearRange
@@ -30,7 +31,8 @@ from observatory.models import (
     Submission,
 )
 from observatory.submissions.outcomes import AskAbsorber, KeepSubmission, WithdrawSubmission
-from observatory.tones import get_submission_tone, get_task_tone
+from observatory.submissions.request_kinds import FiguresRequest
+from observatory.tones import get_task_tone
 
 #: What precedes the primary key of a 3C in `Alert.scope`.
 CENTRE_SCOPE_PREFIX = "3c-"
@@ -111,47 +113,32 @@ class BoardActivity(Involvement[MeetingCount]):
 
 
 @register
-class Submissions(Involvement[Submission]):
-    """One that was never sent is dated by the opening of its collection."""
-
+class Submissions(RequestInvolvement[Submission]):
+    kind_class = FiguresRequest
     code = "submission"
     label = "Données à transmettre ou à valider"
     noun = "des données demandées par l’observatoire"
     current_words = "à remplir ou à valider"
     past_values = {"state": [Submission.State.VALIDATED]}
-    model = Submission
-    permissions = ("observatory.change_collection",)
     topic = Topic.CARE
-    organisation = ("organisation",)
-    start = "happened_on"
-    line = Line.OPEN
     position = 55
-    related = ("collection", "organisation")
-    outcomes = {EventKind.ABSORPTION: [AskAbsorber(), KeepSubmission(), WithdrawSubmission()]}
-    unaffected_by = ALL_EVENTS.difference(outcomes)
+    own_outcomes = {EventKind.ABSORPTION: [AskAbsorber(), KeepSubmission(), WithdrawSubmission()]}
     qualifiers = (
         Records("collection", "Collecte", "collection", lambda _: Collection.objects.all()),
         Choices("state", "État", "state", Submission.State.choices),
     )
 
     def get_rows(self) -> QuerySet[Submission]:
-        return Submission.objects.annotate(happened_on=Coalesce("submitted_on", "collection__opened_on"))
+        return super().get_rows().filter(withdrawn_on=None)
 
     def get_current_filter(self) -> Q:
-        is_expected = Q(collection__closed_on=None, state__in=Submission.OPEN_STATES)
-        return is_expected | Q(state=Submission.State.SUBMITTED)
-
-    def describe(self, row: Submission, reading: Reading) -> Sentence:
-        words = "Données transmises" if row.submitted_on else "Données demandées"
-        text = format_html("{} : {}", words, link_if_allowed(row.get_backoffice_url(), str(row.collection)))
-        details = [f"Échéance : {french_date(row.collection.due_on)}"] if row.is_open else []
-        status = status_tag(row.get_state_display(), get_submission_tone(row))
-        return Sentence(add_parties(text, reading, row.organisation), details, status)
+        return super().get_current_filter() | Q(state=Submission.State.SUBMITTED)
 
     def summarise(self, rows: Sequence[Submission], reading: Reading) -> list[str]:
         items = []
         for row in rows:
-            collection = link_if_allowed(row.get_backoffice_url(), str(row.collection))
+            page = row if row.answered_at else row.collection
+            collection = link_if_allowed(page.get_backoffice_url(), str(row.collection))
             text = format_html("{} : {}", collection, row.get_state_display().lower())
             items.append(add_parties(text, reading, row.organisation))
         return items

@@ -19,7 +19,9 @@ kinds.register("observatory.published", "Synthèse des sentinelles publiée")
 kinds.register("observatory.left", "Départ d’une sentinelle")
 kinds.register("observatory.lesson", "Action issue d’un retour d’expérience")
 kinds.register(
-    "observatory.submission", "Données à transmettre", resend_advice="Renvoyez le lien depuis la collecte."
+    "observatory.submission",
+    "Données à transmettre",
+    resend_advice="Relancez la structure depuis la collecte.",
 )
 kinds.register("observatory.chapter", "Chapitre du rapport d’activité à écrire")
 kinds.register(

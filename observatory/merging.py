@@ -20,16 +20,14 @@ def merge_sentinels(sides):
     return move_all_rows(sides)
 
 
-def _keep_fuller_rows(sides, key, is_final, describe_conflict, is_started=lambda row: False):
-    """Move the rows. Of two with the same key, keep the final one, else the started one, else the survivor's.
+def _keep_fuller_rows(sides, key, is_final, describe_conflict):
+    """Move requests. Of two with one key, keep the final, answered or awaited one, else the survivor's.
 
     Two final rows block the merge, with the message that `describe_conflict(row)` returns.
     """
 
     def get_progress(row):
-        if is_final(row):
-            return 2
-        return 1 if is_started(row) else 0
+        return (is_final(row), bool(row.answered_at), not row.withdrawn_on)
 
     survivor_by_key = {key(row): row for row in sides.survivor_rows}
     steps = []
@@ -54,7 +52,6 @@ def merge_answers(sides):
         sides,
         key=lambda row: row.cycle_id,
         is_final=lambda row: row.difficulties.exists(),
-        is_started=lambda row: bool(row.answered_at),
         describe_conflict=lambda row: (
             f"Les deux fiches ont signalé des difficultés lors de l’{str(row.cycle).lower()}."
         ),

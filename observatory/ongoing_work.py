@@ -4,7 +4,6 @@ from django.db.models import QuerySet
 
 from cms.backoffice import module_effects
 from cms.core.dated import today
-from observatory.sentinels import rules
 from observatory.sentinels.models import Cycle
 from observatory.submissions.models import Collection
 
@@ -16,4 +15,4 @@ def get_open_collections() -> QuerySet[Collection]:
 
 @module_effects.register("Enquêtes sentinelles ouvertes, auxquelles personne ne pourra plus répondre")
 def get_open_surveys() -> QuerySet[Cycle]:
-    return Cycle.objects.filter(published_on=None, opened_on__gte=today() - rules.CLOSING)
+    return Cycle.objects.filter(closed_on=None, due_on__gte=today())

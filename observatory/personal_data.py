@@ -10,7 +10,7 @@ from cms.privacy.table_policies import (
     declare_table,
 )
 from observatory.models import Difficulty, EditionDelivery
-from observatory.submissions.services import SubmissionLink
+from observatory.submissions.request_kinds import SubmissionLink
 
 ARCHIVE_RETENTION_POLICY = {
     "purpose": "Suivre l’activité des RCP et les difficultés des soins dans la région",
@@ -143,9 +143,9 @@ def erase_from_submissions(rows, subject):
 
 declare_table(
     "observatory.Submission",
-    "Données transmises par une structure : envoyées à la personne, relues par elle, ou qui la citent",
+    "Données d’une structure : envoyées à la personne, saisies ou relues par elle, ou qui la citent",
     **ARCHIVE_RETENTION_POLICY,
-    account=("decided_by",),
+    account=("decided_by", "noted_by"),
     is_staff_work=True,
     address=("address",),
     texts=("cells", "comment", "report_url", "requested_corrections"),

@@ -8,7 +8,6 @@ from observatory.models import Extract, Lesson, Sentinel
 from observatory.reports.services.deliveries import update_edition_deliveries
 from observatory.reports.services.reports import remind_chapter_owners
 from observatory.sentinels.services import run_survey_schedule
-from observatory.submissions import services as returns_services
 
 
 @periodic("observatory.activity", label="Analyser et publier l’activité des RCP", cron="0 */6 * * *")
@@ -19,7 +18,7 @@ def monitor_activity() -> None:
         services.send_submission_reminders()
 
 
-@periodic("observatory.sentinels", label="Interroger et relancer les sentinelles", cron="0 8,14 * * *")
+@periodic("observatory.sentinels", label="Interroger les sentinelles", cron="0 8,14 * * *")
 def run_sentinel_surveys() -> None:
     if Sentinel.objects.exists():
         run_survey_schedule()
@@ -30,9 +29,6 @@ def send_lesson_reminders() -> None:
     send_overdue_reminders(Lesson.objects.all())
 
 
-periodic("observatory.submissions", label="Rappeler les données à transmettre", cron="0 8,14 * * *")(
-    returns_services.send_reminders
-)
 periodic("observatory.chapters", label="Rappeler les chapitres à écrire", cron="0 8 * * *")(
     remind_chapter_owners
 )

@@ -2,19 +2,13 @@
 
 from association.records.follow_up_tasks import FollowUpTask
 from cms.backoffice.display import Tone, tone_by
-from observatory.models import Difficulty, Submission
+from observatory.models import Difficulty
 
 get_severity_tone = tone_by(
     "severity",
     success=[Difficulty.Severity.SOLVED],
     warning=[Difficulty.Severity.SERIOUS],
     danger=[Difficulty.Severity.SEVERE],
-)
-get_submission_tone = tone_by(
-    "state",
-    info=Submission.OPEN_STATES,
-    warning=[Submission.State.SUBMITTED],
-    success=[Submission.State.VALIDATED],
 )
 
 

@@ -7,6 +7,8 @@ from django.utils import timezone
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person, PersonEmail
 from cms.core.dated import today
+from cms.requests.kinds import get_kind
+from cms.requests.services import ask_again
 from cms.site.editorial.models import Crisis
 from demo.association.people.people import SOURCE
 from demo.care.facilities import LICENSED_ON
@@ -89,15 +91,18 @@ def create_sentinels(staff):
     sentinels = sentinels[:place_count]
     open_themes = {}
     for days, share in ((63, 0.82), (33, 0.76), (2, 0.9)):
-        cycle = Cycle.objects.create(opened_on=today() - timedelta(days=days))
+        opened_on = today() - timedelta(days=days)
+        cycle = Cycle.objects.create(opened_on=opened_on, due_on=opened_on + rules.DURATION)
         _create_answers(cycle, sentinels, share, open_themes)
         if days > 9:
             figures = services.get_cycle_figures(cycle)
-            published = {"published_on": cycle.closes_on + timedelta(days=2), "published_by": staff}
+            day = cycle.due_on + timedelta(days=2)
+            published = {"published_on": day, "closed_on": day, "published_by": staff}
             Cycle.objects.filter(pk=cycle.pk).update(
                 figures=figures, text=rules.draft_synthesis(figures), **published
             )
-    services.send_survey_emails(cycle, today())  # The e-mails with their links go to the local mailbox.
+    # The e-mails with their links go to the local mailbox.
+    ask_again(kind=get_kind(Answer), campaign=cycle, requests=cycle.answers.filter(answered_at=None))
     _create_lessons(people[0])
 
 
@@ -108,7 +113,10 @@ def _create_answers(cycle, sentinels, share, open_themes):
     difficulties = []
     at = timezone.make_aware(datetime.combine(cycle.opened_on, time(9)))
     for sentinel in sentinels:
-        answers.append(answer := Answer(cycle=cycle, organisation_id=sentinel.organisation_id))
+        answer = Answer(
+            cycle=cycle, organisation_id=sentinel.organisation_id, asked_on=cycle.opened_on, sent_at=at
+        )
+        answers.append(answer)
         if rng.random() > share:
             continue
         answer.answered_at = at + timedelta(minutes=rng.randrange(540))

@@ -10,6 +10,8 @@ from association.groups.models import GroupMeeting
 from association.organisations.models import Organisation
 from care.models import DirectoryContact, TumorBoard, YearlyReview
 from cms.core.dated import today
+from cms.requests.kinds import get_kind
+from cms.requests.services import ask_again, get_noon
 from demo.care.tumor_boards import SECRETARY
 from demo.utils.randomness import seeded_random
 from knowledge.models import GuidelinePage
@@ -21,7 +23,6 @@ from observatory.indicators.sources import boards
 from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Collection, Indicator, IndicatorValue, Lesson, Submission, Target
 from observatory.submissions import reviews
-from observatory.submissions.services import send_submission_emails
 
 FACILITIES = 13
 WAITING = 4
@@ -110,11 +111,14 @@ def _collect(year, rank, places, centres, indicators, is_open):
             organisation=organisation,
             indicator_ids=[indicator.pk for indicator in asked],
             weight=weights.get(organisation.pk),
+            asked_on=collection.opened_on,
+            sent_at=get_noon(collection.opened_on),
         )
         submissions.append(submission)
         if is_open and place < WAITING:
             continue
         submission.submitted_on = due_on + timedelta(days=2 if WAITING <= place < WAITING + LATE else -6)
+        submission.answered_at = get_noon(submission.submitted_on)
         submission.state = (
             Submission.State.SUBMITTED
             if is_open and place < WAITING + TO_VALIDATE
@@ -146,7 +150,7 @@ def _collect(year, rank, places, centres, indicators, is_open):
     Submission.objects.bulk_create(submissions)
     IndicatorValue.objects.bulk_create(values)
     if is_open:
-        send_submission_emails(submissions[:WAITING], "reminder")
+        ask_again(kind=get_kind(Submission), campaign=collection, requests=submissions[:WAITING])
 
 
 def _review_boards(submissions, year):

@@ -92,7 +92,7 @@ class YearMeasurements:
         """
         requests: dict[int, dict[int, Submission]] = defaultdict(dict)
         submissions = (
-            Submission.objects.filter(collection__year=self.year.number)
+            Submission.objects.filter(collection__year=self.year.number, withdrawn_on=None)
             .select_related("collection")
             .order_by("pk")
             .defer("cells", "comment")

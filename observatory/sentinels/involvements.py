@@ -6,6 +6,7 @@ from typing import Any
 from django.db.models import Count, F, Q, QuerySet
 from django.utils.html import format_html
 
+from association.correspondence.requests.involvement import RequestInvolvement
 from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, EventKind
 from association.involvements.qualifiers import Choices, Records
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
@@ -16,8 +17,11 @@ from cms.core.french import format_count
 from observatory.models import Answer, Cycle, Difficulty, Sentinel
 from observatory.sentinels.models import build_is_urgent
 from observatory.sentinels.outcomes import EndSentinel, KeepSentinel, PassSentinel, TransferSentinel
+from observatory.sentinels.request_kinds import SurveyRequest
 from observatory.sentinels.resending import ResendSurvey
 from observatory.tones import get_severity_tone
+
+CYCLE = Records("cycle", "Enquête", "cycle", lambda _: Cycle.objects.all())
 
 
 @register
@@ -57,6 +61,22 @@ class Sentinels(Involvement[Sentinel]):
 
 
 @register
+class UnansweredSurveys(RequestInvolvement[Answer]):
+    """Once answered, a survey is told by `Answers`, which names its author."""
+
+    kind_class = SurveyRequest
+    code = "sentinel_request"
+    label = "Enquêtes sentinelles sans réponse"
+    noun = "une enquête sentinelles sans réponse"
+    topic = Topic.CARE
+    past_values = {}
+    qualifiers = (CYCLE,)
+
+    def get_rows(self) -> QuerySet[Answer]:
+        return super().get_rows().filter(answered_at=None, withdrawn_on=None)
+
+
+@register
 class Answers(Involvement[Answer]):
     code = "sentinel_answer"
     label = "Réponses aux enquêtes sentinelles"
@@ -69,7 +89,7 @@ class Answers(Involvement[Answer]):
     start = "answered_at"
     related = ("cycle", "organisation", "sentinel__person")
     unaffected_by = ALL_EVENTS
-    qualifiers = (Records("cycle", "Enquête", "cycle", lambda _: Cycle.objects.all()),)
+    qualifiers = (CYCLE,)
 
     def get_rows(self) -> QuerySet[Answer]:
         return Answer.objects.filter(answered_at__isnull=False)

@@ -8,19 +8,17 @@ from django.views.generic import FormView
 
 from cms.core.errors import BusinessRuleError
 from cms.forms.views import ConcurrentEditsMixin
-from cms.links.views import PersonalLinkMixin
+from cms.requests.views import RequestLinkMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 from observatory.models import Answer, Cycle, ObservatoryPage
 from observatory.sentinels import services
 from observatory.sentinels.forms import HandOverForm, SurveyAnswerForm
-from observatory.sentinels.services import SentinelLink
+from observatory.sentinels.request_kinds import SentinelLink
 
 
-class BaseSentinelLinkView(PersonalLinkMixin, ConcurrentEditsMixin, FormView):
+class BaseSentinelLinkView(RequestLinkMixin, ConcurrentEditsMixin, FormView):
     link_class = SentinelLink
     target_name = "sentinel"
-    invalid_link_template = "observatory/sentinels/link_expired.html"
-    invalid_link_status = 410
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(sentinel=self.sentinel, token=self.kwargs["token"], **kwargs)
@@ -59,7 +57,7 @@ class SentinelAnswerView(BaseSentinelLinkView):
             return too_many_requests(request)
         # A form left open since an earlier survey must not be recorded against the current one.
         if self.cycle is None or request.POST.get("point") != str(self.cycle.pk):
-            messages.warning(request, services.CYCLE_CLOSED_MESSAGE)
+            messages.warning(request, "Cette enquête est terminée : votre réponse n’a pas été enregistrée.")
             return redirect(request.path)
         return super().post(request, token)
 

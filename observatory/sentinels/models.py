@@ -12,6 +12,7 @@ from cms.core.account_field import account_field
 from cms.core.dated import Dated, DatedQuerySet, today
 from cms.core.detail_pages import DetailPageMixin
 from cms.core.french import french_date
+from cms.requests.models import Campaign, Request
 from observatory.forwarding.models import Forwarding
 from observatory.sentinels import rules
 
@@ -65,17 +66,17 @@ class CycleQuerySet(models.QuerySet["Cycle"]):
     def published(self) -> Self:
         return self.exclude(published_on=None)
 
-    def with_counts(self) -> Self:
-        """Annotate how many organisations were `asked`, and how many have `answered`."""
-        return self.annotate(asked=models.Count("answers"), answered=models.Count("answers__answered_at"))
-
     def current(self) -> Cycle | None:
-        """Return the cycle that accepts answers: the latest, until its synthesis is first published."""
+        """Return the cycle that accepts answers. Its synthesis closes it, and so does the next cycle."""
+        return self.filter(closed_on=None).first()
+
+    def awaiting_synthesis(self) -> Cycle | None:
+        """Return the latest cycle, until its synthesis is first published."""
         latest = self.first()
         return latest if latest and not latest.figures else None
 
 
-class Cycle(DetailPageMixin, models.Model):
+class Cycle(DetailPageMixin, Campaign):
     """One survey of the sentinels, with its public synthesis."""
 
     opened_on = models.DateField("ouverte le", default=today, unique=True)
@@ -85,8 +86,8 @@ class Cycle(DetailPageMixin, models.Model):
     published_on = models.DateField("publiée le", null=True)
     published_by = account_field("publiée par")
 
-    #: It is annotated by `with_counts()`.
-    answered: int
+    #: It is annotated by `RequestKind.add_counts()`.
+    answered_count: int
 
     objects = CycleQuerySet.as_manager()
 
@@ -100,22 +101,23 @@ class Cycle(DetailPageMixin, models.Model):
         return f"Enquête du {french_date(self.opened_on)}"
 
     @property
-    def closes_on(self) -> date:
-        return self.opened_on + rules.CLOSING
+    def calls_start_on(self) -> date:
+        return self.due_on - rules.CALLS_NOTICE
 
     @property
     def participation(self) -> str:
         return rules.describe_participation(self.figures)
 
+    def count_silent(self) -> int:
+        return self.answers.filter(answered_at=None, withdrawn_on=None).count()
 
-class Answer(models.Model):
+
+class Answer(Request):
     """An organisation's answer to a survey. `answered_at` is None until it answers."""
 
     cycle = models.ForeignKey(Cycle, models.CASCADE, related_name="answers", verbose_name="point")
     organisation = models.ForeignKey(Organisation, models.PROTECT, related_name="+", verbose_name="structure")
-    answered_at = models.DateTimeField("répondu le", null=True)
     sentinel = models.ForeignKey(Sentinel, models.SET_NULL, null=True, related_name="+", verbose_name="par")
-    noted_by = account_field("enregistré par")
     called_on = models.DateField("appelé sans réponse le", null=True)
 
     class Meta:

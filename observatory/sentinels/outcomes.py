@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import QuerySet
 
+from association.correspondence.requests.outcomes import WithdrawRequest
 from association.involvements.events import DEPARTURES, Change, EventKind, Outcome
 from association.involvements.outcomes import Keep, check_successor
 from observatory.models import Answer, Sentinel
@@ -41,6 +42,7 @@ class ReplaceSentinel(EndSentinel):
     """The appointment ends, and another begins today."""
 
     permission = "observatory.add_sentinel"
+    unwatched = WithdrawRequest.unwatched
 
     def get_details(self, row: Sentinel, change: Change) -> list[str]:
         return []

@@ -4,15 +4,8 @@ from typing import Any
 
 from association.involvements.resending import Resend
 from association.people.models import Person
-from observatory.sentinels.models import Answer, Cycle, Sentinel
-from observatory.sentinels.services import queue_survey_email
-
-
-def _get_awaited_answer(sentinel: Sentinel) -> Answer | None:
-    cycle = Cycle.objects.current()
-    if cycle is None or not Sentinel.objects.in_office().contains(sentinel):
-        return None
-    return cycle.answers.filter(organisation=sentinel.organisation_id, answered_at=None).first()
+from observatory.sentinels.models import Sentinel
+from observatory.sentinels.services import get_awaited_answer, send_survey
 
 
 class ResendSurvey(Resend[Sentinel]):
@@ -20,8 +13,7 @@ class ResendSurvey(Resend[Sentinel]):
     send_permissions = ("observatory.change_sentinel",)
 
     def is_due(self, row: Sentinel, person: Person) -> bool:
-        return _get_awaited_answer(row) is not None
+        return Sentinel.objects.in_office().contains(row) and get_awaited_answer(row) is not None
 
     def send(self, row: Sentinel, person: Person, user: Any) -> None:
-        if answer := _get_awaited_answer(row):
-            queue_survey_email(answer, answer.cycle, row, reminding=False)
+        send_survey(sentinel=row)

@@ -12,11 +12,15 @@ from dateutil.relativedelta import relativedelta
 
 from cms.core.french import format_count, format_list, format_percent
 
-# The schedule of a cycle, counted from its opening: reminder, telephone calls and deadline.
+# The schedule of a cycle.
 
-REMINDER = timedelta(days=4)
-CALLS = timedelta(days=7)
-CLOSING = timedelta(days=9)
+#: The time from its opening to its deadline, unless staff move it.
+DURATION = timedelta(days=9)
+#: How long before the deadline the sentinels are reminded, and the team telephones.
+REMINDER_NOTICE = timedelta(days=5)
+CALLS_NOTICE = timedelta(days=2)
+#: For how long after the deadline the team may be asked for the synthesis.
+SYNTHESIS_PERIOD = timedelta(days=7)
 INTERVAL_BY_FREQUENCY: dict[str, timedelta | relativedelta] = {
     "fortnightly": timedelta(days=15),
     "monthly": relativedelta(months=1),

@@ -4,57 +4,44 @@ from __future__ import annotations
 
 from collections import defaultdict
 from contextlib import suppress
-from datetime import date, timedelta
+from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import Q, QuerySet
-from django.utils import timezone
+from django.db.models import Q
 
 from association.records.names import normalize_for_search
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.links.tokens import PersonalLink
+from cms.core.locks import lock_record
 from cms.mail import services as outbox
 from cms.mail.models import Message, State
 from cms.mail.services import queue_email
+from cms.requests import services as requests
+from cms.requests.kinds import get_kind
+from cms.requests.sending import mark_sent
 from cms.site.editorial.models import Crisis
 from observatory.models import Answer, Cycle, Difficulty, ObservatoryPage, ObservatorySettings, Sentinel
 from observatory.notifications import notify_observatory_team
 from observatory.sentinels import rules
+from observatory.sentinels.request_kinds import get_email_key_prefix
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
     from association.people.models import Person, User
 
 
-class SentinelLink(PersonalLink):
-    """A sentinel's personal link to whichever cycle accepts answers, valid while they are in office."""
-
-    target: Sentinel
-    purpose = "observatory.sentinel"
-    url_name = "sentinel_answer"
-    max_age = timedelta(days=60)
-
-    @classmethod
-    def get_queryset(cls) -> QuerySet[Sentinel]:
-        return Sentinel.objects.in_office().select_related("person", "organisation")
-
-    def get_recipient(self) -> Person:
-        return self.target.person
-
-
-# Running a cycle: opening, survey e-mails, reminders, and notifying the team of calls to make.
+# Running a cycle: opening, asking newcomers, and notifying the team of calls to make.
 
 NO_SENTINEL_MESSAGE = "Aucune sentinelle n’est encore nommée."
 
 
-def get_sentinels_by_organisation(on: date | None = None) -> dict[int, list[Sentinel]]:
+def get_sentinels_by_organisation() -> dict[int, list[Sentinel]]:
     """Return the serving sentinels by organisation primary key, the correspondent before the deputy."""
     sentinels = defaultdict(list)
     for sentinel in (
-        Sentinel.objects.in_office(on)
+        Sentinel.objects.in_office()
         .select_related("person", "organisation")
         .prefetch_related("person__emails")
     ):
@@ -62,122 +49,104 @@ def get_sentinels_by_organisation(on: date | None = None) -> dict[int, list[Sent
     return sentinels
 
 
-def get_next_opening_date(on: date | None = None) -> date | None:
+def get_next_opening_date() -> date | None:
     """Return the date on which the next cycle opens automatically, or None if surveys are paused."""
     in_crisis = Crisis.objects.filter(state=Crisis.State.ON).exists()
     cadence = ObservatorySettings.Cadence.FORTNIGHTLY if in_crisis else ObservatorySettings.current().cadence
     last_on = Cycle.objects.values_list("opened_on", flat=True).first()
-    return rules.compute_next_opening_date(last_on, cadence, on or today())
+    return rules.compute_next_opening_date(last_on, cadence, today())
 
 
-def get_opening_error(on: date | None = None) -> str:
-    """Return, in French, why no cycle can be opened on that date, or "" if one can."""
-    on = on or today()
+def get_opening_error() -> str:
+    """Return, in French, why no cycle can be opened today, or "" if one can."""
     latest = Cycle.objects.first()
     if latest:
-        awaits_answers = not latest.figures and on <= latest.closes_on
-        if latest.opened_on >= on or awaits_answers:
-            reason = "date d’aujourd’hui" if latest.figures else "attend encore ses réponses"
+        awaits_answers = not latest.closed_on and today() <= latest.due_on
+        if latest.opened_on >= today() or awaits_answers:
+            reason = "date d’aujourd’hui" if latest.closed_on else "attend encore ses réponses"
             return f"L’{str(latest).lower()} {reason}."
-    return "" if Sentinel.objects.in_office(on).exists() else NO_SENTINEL_MESSAGE
+    return "" if Sentinel.objects.in_office().exists() else NO_SENTINEL_MESSAGE
 
 
 @transaction.atomic
-def open_cycle(*, on: date | None = None, user: User | None = None) -> Cycle:
-    """Open a cycle and survey every organisation that has a sentinel.
+def open_cycle(*, user: User | None = None) -> Cycle:
+    """Close the previous cycle, open another, and survey every organisation that has a sentinel.
 
     Raises:
         BusinessRuleError: get_opening_error() gives a reason.
     """
-    on = on or today()
     ObservatorySettings.locked()
-    if reason := get_opening_error(on):
+    if reason := get_opening_error():
         raise BusinessRuleError(reason)
-    cycle = Cycle.objects.create(opened_on=on)
+    if previous := Cycle.objects.current():
+        requests.close(kind=get_kind(Answer), campaign=previous, user=user)
+    cycle = Cycle.objects.create(due_on=today() + rules.DURATION)
     audit.record(cycle, "observatory.open_cycle", user=user)
-    send_survey_emails(cycle, on)
+    _ask_newcomers(cycle, user)
     return cycle
 
 
-def send_survey_emails(cycle: Cycle, on: date) -> None:
-    """E-mail the correspondent of each organisation that has not answered, creating missing Answer rows.
-
-    From four days after the opening, a reminder goes to both the correspondent and the deputy. Each e-mail is
-    sent once. The caller must hold the lock on ObservatorySettings, which record_answer() also takes.
-    """
-    sentinels = get_sentinels_by_organisation(on)
-    Answer.objects.bulk_create(
-        [Answer(cycle=cycle, organisation_id=organisation_id) for organisation_id in sentinels],
-        ignore_conflicts=True,
-    )
-    reminding = on >= cycle.opened_on + rules.REMINDER
-    for answer in cycle.answers.filter(answered_at=None):
-        # If both sentinels share an e-mail address, only the correspondent is e-mailed.
-        sentinel_by_email: dict[str | None, Sentinel] = {}
-        for sentinel in sentinels.get(answer.organisation_id, ()):
-            sentinel_by_email.setdefault(sentinel.person.preferred_email, sentinel)
-        recipients = [sentinel for address, sentinel in sentinel_by_email.items() if address]
-        if not reminding:
-            recipients = recipients[:1]
-        for sentinel in recipients:
-            queue_survey_email(answer, cycle, sentinel, reminding)
+def _ask_newcomers(cycle: Cycle, user: User | None = None) -> None:
+    kind = get_kind(Answer)
+    if missing := requests.build_missing_requests(kind, cycle):
+        requests.ask(kind=kind, campaign=cycle, requests=missing, user=user)
 
 
-def get_survey_email_key_prefix(answer: Answer) -> str:
-    """Return the common prefix of the deduplication keys of the e-mails that ask for this answer."""
-    return f"observatory.ask:{answer.pk}:"
-
-
-def queue_survey_email(answer: Answer, cycle: Cycle, sentinel: Sentinel, reminding: bool) -> None:
-    address = sentinel.person.preferred_email
-    queue_email(
-        kind="observatory.ask",
-        to=address,
-        template="observatory/sentinels/emails/ask.html",
-        context={
-            "sentinel": sentinel,
-            "cycle": cycle,
-            "token": SentinelLink(sentinel).token,
-            "reminding": reminding,
-        },
-        recipient=sentinel.person,
-        key=f"{get_survey_email_key_prefix(answer)}{int(reminding)}:{sentinel.pk}:{address}",
-    )
+def get_awaited_answer(sentinel: Sentinel) -> Answer | None:
+    return get_kind(Answer).get_awaited().filter(organisation=sentinel.organisation_id).first()
 
 
 @transaction.atomic
-def run_survey_schedule(on: date | None = None) -> None:
-    """Run the day's survey steps: open a due cycle, e-mail new sentinels and send reminders.
+def send_survey(*, sentinel: Sentinel, spares_deputy: bool = False) -> None:
+    """E-mail one sentinel the survey that their organisation has yet to answer, if there is one.
+
+    Args:
+        spares_deputy: Whether to write only to the first of the organisation's recipients.
+    """
+    kind = get_kind(Answer)
+    answer = get_awaited_answer(sentinel)
+    if answer is None:
+        return
+    recipients = kind.get_recipients([answer])[answer.pk]
+    for recipient in recipients:
+        is_first = recipient in kind.get_first_recipients(recipients)
+        if recipient.record == sentinel.person and (is_first or not spares_deputy):
+            kind.send_email(answer, recipient)
+            # An e-mail to the deputy alone must not cost the correspondent a reminder.
+            if is_first:
+                mark_sent(kind, [answer])
+
+
+@transaction.atomic
+def run_survey_schedule() -> None:
+    """Open a cycle that is due, and ask the organisations that have gained a sentinel.
 
     The team is notified when it is time to telephone, and when the synthesis is due.
     """
-    on = on or today()
     ObservatorySettings.locked()
-    if get_next_opening_date(on) == on and not get_opening_error(on):
-        open_cycle(on=on)
-    cycle = Cycle.objects.current()
+    if get_next_opening_date() == today() and not get_opening_error():
+        open_cycle()
+    cycle = Cycle.objects.awaiting_synthesis()
     if cycle is None:
         return
-    unanswered = cycle.answers.filter(answered_at=None)
-    if on <= cycle.closes_on:
-        send_survey_emails(cycle, on)
-        if on >= cycle.opened_on + rules.CALLS and unanswered.exists():
-            notify_observatory_team(
-                "observatory/sentinels/emails/calls.html",
-                {"cycle": cycle, "silent": unanswered.count()},
-                key=cycle.pk,
-            )
-    elif on <= cycle.closes_on + rules.CALLS:
-        notify_observatory_team(
-            "observatory/sentinels/emails/synthesis.html",
-            {"cycle": cycle, "silent": unanswered.count()},
-            key=cycle.pk,
-        )
+    if today() > cycle.due_on:
+        if today() <= cycle.due_on + rules.SYNTHESIS_PERIOD:
+            _notify_team(cycle, "observatory/sentinels/emails/synthesis.html")
+    elif not cycle.closed_on:
+        _ask_newcomers(cycle)
+        if today() >= cycle.calls_start_on and cycle.count_silent():
+            _notify_team(cycle, "observatory/sentinels/emails/calls.html")
+
+
+def _notify_team(cycle: Cycle, template: str) -> None:
+    """Send a notice once for each deadline that a cycle has had."""
+    is_moved = cycle.due_on != cycle.opened_on + rules.DURATION
+    key = f"{cycle.pk}:{cycle.due_on}" if is_moved else cycle.pk
+    notify_observatory_team(template, {"cycle": cycle, "silent": cycle.count_silent()}, key=key)
 
 
 # Answers, given through the link or by telephone.
 
-CYCLE_CLOSED_MESSAGE = "Cette enquête est terminée : votre réponse n’a pas été enregistrée."
 Severity = Difficulty.Severity
 
 
@@ -202,8 +171,8 @@ def record_answer(
 ) -> Answer:
     """Record an organisation's answer to a cycle, replacing any earlier one.
 
-    The coordinator is notified once of each severe difficulty. Unsent survey e-mails to the organisation's
-    sentinels are cancelled.
+    The coordinator is notified once of each severe difficulty. The e-mails that ask for this answer are
+    cancelled if they have not left.
 
     Args:
         reported: (severity, text) by theme. Empty means nothing to report. An unresolved difficulty that is
@@ -212,13 +181,15 @@ def record_answer(
         user: The staff member who took the answer by telephone.
 
     Raises:
-        BusinessRuleError: The cycle no longer accepts answers.
+        BusinessRuleError: The cycle is closed, or the request was withdrawn.
     """
     settings = ObservatorySettings.locked()
-    if Cycle.objects.current() != cycle:
-        raise BusinessRuleError(CYCLE_CLOSED_MESSAGE)
-    defaults = {"answered_at": timezone.now(), "sentinel": sentinel, "noted_by": user}
-    answer, _ = Answer.objects.update_or_create(cycle=cycle, organisation=organisation, defaults=defaults)
+    answer, _ = Answer.objects.get_or_create(cycle=cycle, organisation=organisation)
+    answer = requests.lock_request(answer)
+    requests.check_can_answer(answer)
+    requests.set_answered(answer, noted_by=user)
+    answer.sentinel = sentinel
+    answer.save()
     unresolved = get_unresolved_difficulties(cycle, organisation)
     reported = dict.fromkeys(unresolved, (Severity.SOLVED, "")) | reported
     omitted = answer.difficulties.exclude(theme__in=reported)
@@ -239,7 +210,7 @@ def record_answer(
                 also=settings.coordinator_email,
             )
     for message in Message.objects.filter(
-        key__startswith=get_survey_email_key_prefix(answer), state__in=(State.QUEUED, State.CLAIMED)
+        key__startswith=get_email_key_prefix(answer), state__in=(State.QUEUED, State.CLAIMED)
     ):
         with suppress(BusinessRuleError):
             outbox.cancel(message=message, user=None)
@@ -290,13 +261,10 @@ def appoint_sentinel(
             recipient=person,
         )
     cycle = Cycle.objects.current()
-    if cycle and today() <= cycle.closes_on:
-        send_survey_emails(cycle, today())
+    if cycle and today() <= cycle.due_on:
+        send_survey(sentinel=sentinel, spares_deputy=today() < cycle.due_on - rules.REMINDER_NOTICE)
+        _ask_newcomers(cycle, user)
     return sentinel
-
-
-def _lock_sentinel(sentinel: Sentinel) -> Sentinel:
-    return Sentinel.objects.select_for_update().get(pk=sentinel.pk)
 
 
 def check_in_office(sentinel: Sentinel) -> None:
@@ -323,7 +291,7 @@ def replace_sentinel(
 ) -> Sentinel:
     """Appoint the successor of a sentinel, and forget the one that was proposed."""
     ObservatorySettings.locked()
-    check_can_replace(_lock_sentinel(sentinel))
+    check_can_replace(lock_record(sentinel))
     Sentinel.objects.filter(pk=sentinel.pk).update(successor_name="", successor_email="")
     return appoint_sentinel(organisation=organisation, person=person, role=role, user=user)
 
@@ -331,7 +299,7 @@ def replace_sentinel(
 @transaction.atomic
 def end_sentinel_role(*, sentinel: Sentinel, on: date | None = None, user: User | None = None) -> None:
     """End an appointment today or on a past day, which invalidates its link."""
-    check_in_office(_lock_sentinel(sentinel))
+    check_in_office(lock_record(sentinel))
     Sentinel.objects.filter(pk=sentinel.pk).update(end_on=max(on or today(), sentinel.start_on))
     audit.record(sentinel, "observatory.end_sentinel", user=user)
 
@@ -342,7 +310,7 @@ def hand_over(*, sentinel: Sentinel, name: str = "", email: str = "") -> None:
 
     `name` and `email` are those of a proposed successor, if any, for staff to appoint.
     """
-    if _lock_sentinel(sentinel).end_on is None:
+    if lock_record(sentinel).end_on is None:
         end_sentinel_role(sentinel=sentinel)
         Sentinel.objects.filter(pk=sentinel.pk).update(successor_name=name, successor_email=email)
         notify_observatory_team(
@@ -354,7 +322,7 @@ def hand_over(*, sentinel: Sentinel, name: str = "", email: str = "") -> None:
 
 @transaction.atomic
 def clear_successor(*, sentinel: Sentinel, user: User | None = None) -> None:
-    check_has_successor(_lock_sentinel(sentinel))
+    check_has_successor(lock_record(sentinel))
     Sentinel.objects.filter(pk=sentinel.pk).update(successor_name="", successor_email="")
 
 
@@ -375,7 +343,8 @@ def get_cycle_figures(cycle: Cycle) -> dict:
     """Return the figures frozen at publication, else those of the answers received so far."""
     if cycle.figures:
         return cycle.figures
-    answers = list(cycle.answers.select_related("organisation__department").prefetch_related("difficulties"))
+    asked = cycle.answers.filter(withdrawn_on=None)
+    answers = list(asked.select_related("organisation__department").prefetch_related("difficulties"))
     summaries = [_summarise_answer(answer) for answer in answers if answer.answered_at]
     return rules.aggregate_answers(len(answers), summaries)
 
@@ -412,10 +381,10 @@ def get_anonymity_error(cycle: Cycle, text: str) -> str:
 
 
 def check_can_publish(cycle: Cycle) -> None:
-    """Raise BusinessRuleError if the cycle, loaded `with_counts()`, is published or has too few answers."""
+    """Raise BusinessRuleError if the cycle, loaded with its counts, is published or has too few answers."""
     if cycle.published_on:
         raise BusinessRuleError("Cette synthèse est déjà publiée.")
-    if cycle.answered < rules.MIN_ANSWERS_TO_PUBLISH:
+    if cycle.answered_count < rules.MIN_ANSWERS_TO_PUBLISH:
         raise BusinessRuleError(TOO_FEW_ANSWERS_MESSAGE)
 
 
@@ -431,7 +400,8 @@ def publish_synthesis(
 ) -> None:
     """Publish the synthesis of a cycle, or correct its text.
 
-    The first publication freezes the figures and, if the observatory page is live, notifies the sentinels.
+    The first publication closes the cycle, freezes its figures and, if the observatory page is live,
+    notifies the sentinels.
 
     Args:
         displayed_version: The figures that the user reviewed. None skips the check.
@@ -445,7 +415,7 @@ def publish_synthesis(
     figures = get_cycle_figures(cycle)
     first_time = not cycle.figures
     if not cycle.published_on:
-        check_can_publish(Cycle.objects.with_counts().get(pk=cycle.pk))
+        check_can_publish(get_kind(Answer).add_counts(Cycle.objects.all()).get(pk=cycle.pk))
     if displayed_version not in (None, figures):
         raise BusinessRuleError(ANSWERS_CHANGED_MESSAGE)
     if reason := get_anonymity_error(cycle, text):
@@ -456,6 +426,8 @@ def publish_synthesis(
     cycle.published_by = user
     cycle.published_on = cycle.published_on or today()
     cycle.save()
+    if not cycle.closed_on:
+        requests.close(kind=get_kind(Answer), campaign=cycle, user=user)
     audit.record(cycle, "observatory.publish_synthesis", changes=changes, user=user)
     if first_time and (page_url := ObservatoryPage.address()):
         _notify_sentinels(cycle, f"{page_url}sentinelles/{cycle.pk}/")
@@ -482,6 +454,6 @@ def _notify_sentinels(cycle: Cycle, path: str) -> None:
 @transaction.atomic
 def withdraw_synthesis(*, cycle: Cycle, user: User | None = None) -> None:
     """Unpublish a synthesis. It can be published again."""
-    check_is_published(Cycle.objects.select_for_update().get(pk=cycle.pk))
+    check_is_published(lock_record(cycle))
     Cycle.objects.filter(pk=cycle.pk).update(published_on=None)
     audit.record(cycle, "observatory.withdraw_synthesis", user=user)

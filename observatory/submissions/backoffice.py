@@ -1,4 +1,4 @@
-"""Back-office views for data collections: opening one, following its progress and reviewing submissions."""
+"""Back-office views for data collections: opening one, following it and reviewing submissions."""
 
 from __future__ import annotations
 
@@ -18,13 +18,15 @@ from cms.backoffice.display import AbsoluteDateColumn, link
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.base import PermissionCheckedMixin
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from cms.documents import exports
+from cms.requests.backoffice.section import RequestsSection
+from cms.requests.kinds import get_kind
 from observatory.indicators.backoffice.actions import get_reporting_year, year_field
 from observatory.indicators.models import get_expected_organisations
 from observatory.indicators.rules import ExpectedResponse, describe_response_rate
@@ -102,35 +104,6 @@ class OpenCollectionView(ActionView):
         return services.open_collection(user=self.request.user, **data)
 
 
-class CloseCollectionView(TransitionView):
-    slug = "clore"
-    label = "Clore la collecte"
-    icon = "lock"
-    consequences = [
-        "Les réponses et les relances sont arrêtées. Les totaux deviennent définitifs.",
-        "Les données déjà transmises peuvent encore être validées.",
-    ]
-    guard = staticmethod(services.check_is_open)
-
-    @classmethod
-    def is_next_step(cls, collection):
-        return collection.closed_on is None and collection.due_on < today()
-
-    def perform(self, data):
-        services.set_closed(
-            collection=self.object, closed=self.object.closed_on is None, user=self.request.user
-        )
-        return self.object
-
-
-class ReopenCollectionView(CloseCollectionView):
-    slug = "rouvrir"
-    label = "Rouvrir la collecte"
-    icon = "lock-open"
-    consequences = ["Les liens déjà envoyés permettent à nouveau de répondre. Personne n’est prévenu."]
-    guard = staticmethod(services.check_is_closed)
-
-
 class DeleteCollectionView(TransitionView):
     slug = "supprimer"
     label = "Supprimer la collecte"
@@ -166,9 +139,8 @@ class CollectionDetailView(RecordInspectView):
 
     @cached_property
     def rows(self):
-        return list(
-            self.object.submissions.select_related("organisation").order_by("organisation__search_text")
-        )
+        submissions = self.object.submissions.filter(withdrawn_on=None).select_related("organisation")
+        return list(submissions.order_by("organisation__search_text"))
 
     def get_summary(self):
         responses = [
@@ -181,44 +153,25 @@ class CollectionDetailView(RecordInspectView):
             f"{describe_response_rate(responses)}."
         )
 
-    def get_notices(self):
-        collection = self.object
-        return [
-            Notice(
-                f"Close le {french_date(collection.closed_on)}."
-                if collection.closed_on
-                else f"Date limite : le {french_date(collection.due_on)}.",
-                "info",
-            )
-        ]
-
-    def build_submission_row(self, submission, recipients):
-        usual_emails = [recipient.address for recipient in recipients.get(submission.organisation_id, ())]
-        return [
-            link(submission.organisation, submission.get_backoffice_url()),
-            french_date(submission.submitted_on),
-            submission.address or ", ".join(usual_emails) or "Aucune adresse",
-            submission.organisation.phone.replace(" ", "\u00a0"),
-        ]
-
     def get_sections(self):
-        recipients = services.get_submission_recipients(
-            [submission.organisation_id for submission in self.rows]
-        )
-        listings = []
-        for state in (State.SUBMITTED, State.TO_FILL, State.SENT_BACK, State.VALIDATED):
-            rows = [
-                self.build_submission_row(submission, recipients)
-                for submission in self.rows
-                if submission.state == state
+        rows = [
+            [
+                link(submission.organisation, submission.get_backoffice_url()),
+                french_date(submission.answered_on),
             ]
-            if rows:
-                headings = ["Structure", "Transmis le", "Destinataire", "Téléphone"]
-                listings.append(TableSection(f"{state.label} ({len(rows)})", headings, rows))
+            for submission in self.rows
+            if submission.state == State.SUBMITTED
+        ]
+        to_validate = TableSection(f"À valider ({len(rows)})", ["Structure", "Transmis le"], rows)
         reviews = get_reviews_section(
             self.rows, self.object.year, add_link=("Exporter les bilans", "?bilans")
         )
-        return [*listings, reviews] if reviews.rows else listings
+        sections = [
+            to_validate,
+            RequestsSection(get_kind(Submission), self.object, self.request.user),
+            reviews,
+        ]
+        return [section for section in sections if section.rows]
 
 
 class SubmissionReviewForm(forms.Form):
@@ -228,12 +181,6 @@ class SubmissionReviewForm(forms.Form):
         rows=3,
         required=False,
         help_text="Ce texte est envoyé tel quel à la structure.",
-    )
-    address = forms.EmailField(
-        label="Envoyer le lien à une autre adresse",
-        max_length=254,
-        required=False,
-        help_text="Les liens déjà envoyés seront désactivés.",
     )
     revision = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -245,9 +192,7 @@ class SubmissionMixin:
 
     @cached_property
     def submission(self):
-        return get_object_or_404(
-            Submission.objects.select_related("collection", "organisation"), pk=self.kwargs["pk"]
-        )
+        return get_object_or_404(get_kind(Submission).get_requests(), pk=self.kwargs["pk"])
 
 
 class StaffSubmissionFormView(SubmissionMixin, PermissionCheckedMixin, BaseSubmissionFormView):
@@ -255,6 +200,8 @@ class StaffSubmissionFormView(SubmissionMixin, PermissionCheckedMixin, BaseSubmi
 
     Changes are logged under the staff member's name.
     """
+
+    is_for_staff = True
 
     @cached_property
     def permission_policy(self):
@@ -280,7 +227,7 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
     def get_context_data(self, **kwargs):
         submission = self.submission
         rows = []
-        if submission.state not in Submission.OPEN_STATES:
+        if submission.answered_at:
             rows = [
                 [
                     line.indicator,
@@ -313,12 +260,10 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
         elif action == "renvoyer" and data["requested_corrections"]:
             services.request_correction(requested_corrections=data["requested_corrections"], **arguments)
             self.success_message = f"les données sont renvoyées à « {self.submission.organisation} »."
-        elif action == "adresse" and data["address"]:
-            services.send_link_to_address(address=data["address"], **arguments)
         else:
             raise BusinessRuleError(
                 "Pour renvoyer les données, indiquez les corrections demandées. Pour les valider, laissez "
-                "ce champ vide. Pour envoyer le lien, indiquez une adresse e-mail."
+                "ce champ vide."
             )
 
 
@@ -339,13 +284,13 @@ class CollectionViewSet(RecordViewSet):
     inspect_view_class = CollectionDetailView
     index_view_class = CollectionIndexView
     edit_enabled = False
-    transitions = (CloseCollectionView, ReopenCollectionView, DeleteCollectionView)
+    transitions = (DeleteCollectionView,)
     list_display = [
         "__str__",
         Column(
             "sent",
             label="Réponses",
-            accessor=lambda collection: f"{collection.sent} / {collection.expected}",
+            accessor=lambda collection: f"{collection.answered_count} / {collection.asked_count}",
         ),
         AbsoluteDateColumn("due_on", label="Échéance"),
         AbsoluteDateColumn("closed_on", label="Close le"),
@@ -354,8 +299,8 @@ class CollectionViewSet(RecordViewSet):
         ("Collecte", str),
         ("Ouverte le", "opened_on"),
         ("Échéance", "due_on"),
-        ("Réponses attendues", "expected"),
-        ("Réponses", "sent"),
+        ("Réponses attendues", "asked_count"),
+        ("Réponses", "answered_count"),
         ("Close le", "closed_on"),
     ]
     extra_views = (
@@ -364,8 +309,8 @@ class CollectionViewSet(RecordViewSet):
     )
 
     def get_queryset(self, request):
-        counts = {"expected": Count("submissions"), "sent": Count("submissions__submitted_on")}
-        return Collection.objects.annotate(**counts).order_by("-year", "-pk")
+        collections = Collection.objects.annotate(sent=Count("submissions__submitted_on"))
+        return get_kind(Submission).add_counts(collections).order_by("-year", "-pk")
 
 
 collection_viewset = CollectionViewSet()

@@ -10,15 +10,14 @@ from association.organisations.models import Organisation
 from cms.core.account_field import account_field
 from cms.core.cleaners import MAX_URL_LENGTH
 from cms.core.dated import today
+from cms.requests.models import Campaign, Request
 from observatory.indicators.models import year_field
 
 
-class Collection(models.Model):
+class Collection(Campaign):
     title = models.CharField("nom", max_length=120)
     year = year_field("données de l’année")
     opened_on = models.DateField("ouverte le", default=today)
-    due_on = models.DateField("date limite")
-    closed_on = models.DateField("close le", null=True)
 
     class Meta:
         verbose_name = "collecte"
@@ -35,26 +34,27 @@ class Collection(models.Model):
 
     @cached_property
     def sent(self) -> int:
-        """The number of organisations that have answered. Lists set it by an annotation."""
+        """The number of organisations that have answered at least once. Lists set it by an annotation."""
         return self.submissions.exclude(submitted_on=None).count()
 
 
 class SubmissionQuerySet(models.QuerySet):
     def pending(self) -> Self:
         """Filter to the submissions of open collections that are still to be sent, or sent again."""
-        return self.filter(collection__closed_on=None, state__in=Submission.OPEN_STATES)
+        return self.filter(collection__closed_on=None, answered_at=None, withdrawn_on=None)
 
 
-class Submission(models.Model):
-    """One organisation's submission for a collection. It is created empty when the collection opens."""
+class Submission(Request):
+    """One organisation's submission for a collection. It is created empty when the collection opens.
+
+    It has no `answered_at` while it is to fill or sent back, even if it was submitted before.
+    """
 
     class State(models.TextChoices):
         TO_FILL = "to_fill", "À remplir"
         SENT_BACK = "sent_back", "Renvoyé pour correction"
         SUBMITTED = "submitted", "À valider"
         VALIDATED = "validated", "Validé"
-
-    OPEN_STATES = (State.TO_FILL, State.SENT_BACK)
 
     collection = models.ForeignKey(
         Collection, models.CASCADE, related_name="submissions", verbose_name="collecte"
@@ -75,11 +75,10 @@ class Submission(models.Model):
     report_url = models.URLField("rapport d’activité", max_length=MAX_URL_LENGTH, blank=True)
     #: Incremented on each save, so that two people editing at once do not silently overwrite each other.
     revision = models.PositiveIntegerField(default=0)
+    #: The day of its first submission.
     submitted_on = models.DateField("transmis le", null=True)
     requested_corrections = models.TextField("à corriger", max_length=1000, blank=True)
     decided_by = account_field("relu par")
-    #: An e-mail address chosen by staff, which replaces the usual recipients.
-    address = models.EmailField("autre adresse", blank=True)
 
     objects = SubmissionQuerySet.as_manager()
 
@@ -98,7 +97,7 @@ class Submission(models.Model):
 
     @property
     def is_open(self) -> bool:
-        return self.state in self.OPEN_STATES and self.collection.closed_on is None
+        return not (self.answered_at or self.withdrawn_on or self.collection.closed_on)
 
     @property
     def is_on_time(self) -> bool:

@@ -6,11 +6,15 @@ from typing import TYPE_CHECKING
 
 from django.db.models import QuerySet
 
+from association.correspondence.requests.outcomes import WithdrawRequest
 from association.involvements.events import Change, Outcome
 from association.involvements.outcomes import Keep
+from association.membership.representatives.services import get_organisation_recipient
+from care.entries.services.contacts import get_contact_recipients
 from care.models import YearlyReview
+from cms.requests.services import change_recipient
 from observatory.models import Submission
-from observatory.submissions import services
+from observatory.submissions.request_kinds import SubmissionLink
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -21,18 +25,20 @@ def _is_awaited(submission: Submission, change: Change) -> bool:
 
 
 def _get_absorber_address(change: Change) -> str:
-    absorber_id = change.new_organisation.pk
-    recipients = services.get_submission_recipients([absorber_id]).get(absorber_id)
-    return recipients[0].address if recipients else ""
+    absorber = change.new_organisation
+    contacts = get_contact_recipients([absorber.pk])[absorber.pk]
+    recipient = contacts[0] if contacts else get_organisation_recipient(absorber)
+    return recipient.address if recipient else ""
 
 
 class AskAbsorber(Outcome[Submission]):
     code = "transfer"
     label = "Sont demandées à l’organisation qui l’absorbe"
     permission = "observatory.change_collection"
+    unwatched = WithdrawRequest.unwatched
 
     def is_possible(self, row: Submission, change: Change) -> bool:
-        return _is_awaited(row, change) and bool(_get_absorber_address(change))
+        return _is_awaited(row, change) and _get_absorber_address(change) not in ("", row.address)
 
     def get_details(self, row: Submission, change: Change) -> list[str]:
         return [f"Les chiffres de {row.collection.year} restent comptés pour « {row.organisation} »."]
@@ -41,10 +47,10 @@ class AskAbsorber(Outcome[Submission]):
         return [_get_absorber_address(change)]
 
     def get_watched_rows(self, row: Submission, change: Change) -> list[QuerySet]:
-        return [*super().get_watched_rows(row, change), services.SubmissionLink.get_revocations(row.pk)]
+        return [*super().get_watched_rows(row, change), SubmissionLink.get_revocations(row.pk)]
 
     def apply(self, row: Submission, change: Change, user: User | None) -> None:
-        services.send_link_to_address(submission=row, address=_get_absorber_address(change), user=user)
+        change_recipient(request=row, address=_get_absorber_address(change), user=user)
 
 
 class KeepSubmission(Keep):
@@ -54,20 +60,13 @@ class KeepSubmission(Keep):
         return _is_awaited(row, change)
 
 
-class WithdrawSubmission(Outcome[Submission]):
-    code = "end"
+class WithdrawSubmission(WithdrawRequest):
     label = "Ne sont plus demandées"
     permission = "observatory.change_collection"
 
     def is_possible(self, row: Submission, change: Change) -> bool:
         return _is_awaited(row, change) and row.submitted_on is None
 
-    def get_details(self, row: Submission, change: Change) -> list[str]:
-        return ["Le brouillon est effacé."] if row.cells or row.comment else []
-
     def get_watched_rows(self, row: Submission, change: Change) -> list[QuerySet]:
         reviews = YearlyReview.objects.filter(year=row.collection.year, board__in=row.board_ids)
         return [*super().get_watched_rows(row, change), reviews]
-
-    def apply(self, row: Submission, change: Change, user: User | None) -> None:
-        services.withdraw_submission(submission=row, user=user)

@@ -39,7 +39,7 @@ def get_reviews(submissions: Collection[Submission], year: int) -> QuerySet[Year
 
 
 def request_reviews(submissions: Collection[Submission], year: int) -> None:
-    """Add to unsaved submissions the public boards whose review of that year is not given or awaited.
+    """Add to submissions, without saving, the public boards whose review is neither given nor awaited.
 
     A board goes to its 3C, or to its facility if it has none. Its quorum is prefilled from the activity that
     it reported, and its guidelines from its previous review.
@@ -54,12 +54,17 @@ def request_reviews(submissions: Collection[Submission], year: int) -> None:
     for board in boards.exclude(pk__in=[board_id for board_ids in awaited for board_id in board_ids]):
         if submission := by_organisation.get(board.centre_id or board.organisation_id):
             submission.board_ids.append(board.pk)
-            submission.cells[get_board_key(board.pk)] = {
+            known = {
                 "quorum_met": get_frequency(quorums[board.pk]) if board.pk in quorums else "",
                 "guidelines": guidelines.get(board.pk, ""),
             }
+            submission.cells.setdefault(get_board_key(board.pk), known)
             reviews.append(YearlyReview(board=board, year=year))
     YearlyReview.objects.bulk_create(reviews, ignore_conflicts=True)
+
+
+def delete_unanswered_reviews(submissions: Collection[Submission], year: int) -> None:
+    get_reviews(submissions, year).filter(answered_on=None).delete()
 
 
 def get_frequency(share: Ratio) -> str:

@@ -12,18 +12,19 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.forms.concurrent_edits import merge_edits, track_edits
 from cms.forms.views import EditLockMixin
-from cms.links.views import PersonalLinkMixin
+from cms.requests.views import RequestLinkMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 from observatory.submissions import services
 from observatory.submissions.forms import SubmissionForm
 from observatory.submissions.lines import get_submission_lines
-from observatory.submissions.services import SubmissionLink
+from observatory.submissions.request_kinds import SubmissionLink
 
 
 class BaseSubmissionFormView(EditLockMixin, TemplateView):
     """The base view of the submission form. Subclasses provide the Submission as `self.submission`."""
 
     template_name = "observatory/submissions/link/submission.html"
+    is_for_staff = False
 
     @cached_property
     def lines(self):
@@ -55,8 +56,10 @@ class BaseSubmissionFormView(EditLockMixin, TemplateView):
         if action == "reprendre":
             services.reopen_submission(submission=self.submission)
             return redirect(request.path)
-        if not self.submission.is_open:
-            messages.warning(request, services.SUBMISSION_CLOSED_MESSAGE)
+        if self.submission.answered_at:
+            messages.warning(
+                request, "Ces données ont déjà été envoyées. Votre saisie n’a pas été enregistrée."
+            )
             return redirect(request.path)
         form = SubmissionForm(
             request.POST, submission=self.submission, lines=self.lines, is_submitting=action == "envoyer"
@@ -65,6 +68,7 @@ class BaseSubmissionFormView(EditLockMixin, TemplateView):
         if not form.is_valid():
             return self.show(form, " ".join(form.non_field_errors()))
         arguments = {name: form.cleaned_data[name] for name in ("comment", "report_url")}
+        arguments["noted_by"] = request.user if self.is_for_staff else None
         try:
             services.save_submission(
                 submission=self.submission, cells=form.cells(), is_submitting=form.is_submitting, **arguments
@@ -79,13 +83,6 @@ class BaseSubmissionFormView(EditLockMixin, TemplateView):
         return redirect(request.path)
 
 
-class SubmissionLinkView(PersonalLinkMixin, BaseSubmissionFormView):
+class SubmissionLinkView(RequestLinkMixin, BaseSubmissionFormView):
     link_class = SubmissionLink
     target_name = "submission"
-    invalid_link_status = 410
-
-    @cached_property
-    def invalid_link_template(self) -> str:
-        if SubmissionLink.has_lost_target(self.kwargs["token"]):
-            return "observatory/submissions/link/cancelled.html"
-        return "observatory/submissions/link/expired.html"

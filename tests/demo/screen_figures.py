@@ -121,7 +121,7 @@ def sum_answers(s):
         for cycle in s.client.get("/admin/cycle/").context["object_list"]
         if cycle.opened_on.year == s.year
     ]
-    return sum(cycle.answered for cycle in cycles), sum(cycle.asked for cycle in cycles)
+    return sum(cycle.answered_count for cycle in cycles), sum(cycle.asked_count for cycle in cycles)
 
 
 def sum_finances(s, *kinds):

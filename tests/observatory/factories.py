@@ -7,6 +7,7 @@ from django.core.files.base import ContentFile
 from django.utils.html import escape
 
 from care.models import TumorBoard
+from cms.requests.kinds import get_kind
 from observatory.activity import rules
 from observatory.activity import services as activity_services
 from observatory.indicators.rules import Value
@@ -20,14 +21,15 @@ from observatory.models import (
     Indicator,
     ObservatoryPage,
     Sentinel,
+    Submission,
 )
 from observatory.reports.services.editions import freeze_edition, set_published
 from observatory.reports.services.reports import attach_annex, open_report
 from observatory.sentinels import services as sentinels_services
-from observatory.sentinels.services import SentinelLink
-from observatory.submissions import services as return_links
+from observatory.sentinels.request_kinds import SentinelLink
+from observatory.sentinels.rules import DURATION
 from observatory.submissions import services as returns_services
-from observatory.submissions.services import SubmissionLink
+from observatory.submissions.request_kinds import SubmissionLink
 from observatory.uploads import services
 from observatory.uploads.plans import ImportOptions
 from observatory.uploads.rules.rows import CountsRow
@@ -96,6 +98,12 @@ def create_sentinel(organisation=None, email=None, role="holder"):
     )
 
 
+def create_cycle(opened_on=None, **fields):
+    """Create a survey that has asked nobody yet."""
+    opened_on = opened_on or factories.today()
+    return Cycle.objects.create(opened_on=opened_on, due_on=opened_on + DURATION, **fields)
+
+
 def get_sentinel_link(sentinel):
     return SentinelLink(sentinel).path
 
@@ -117,7 +125,7 @@ def create_public_pages(home, text):
     record_fortnights({number: {first: 40 + number % 7, second: 20} for number in range(last - 60, last)})
     record_fortnights({last: {first: 41}})
     activity_services.publish_bulletin()
-    cycle = Cycle.objects.create(opened_on=factories.today() - timedelta(days=30))
+    cycle = create_cycle(factories.today() - timedelta(days=30))
     for _ in range(3):
         answer_survey(cycle, create_sentinel(), patients=2)
     sentinels_services.publish_synthesis(cycle=cycle, text=text)
@@ -161,15 +169,10 @@ def create_collection(*codes, year=2026):
 
 def get_submission_link(submission):
     """Return the link to a submission, as sent to its first recipient."""
-    key = _with_an_address(submission.organisation)
-    return SubmissionLink(
-        submission, submission.address or return_links.get_submission_recipients([key])[key][0].reader
-    ).path
-
-
-def _with_an_address(organisation):
-    type(organisation).objects.filter(pk=organisation.pk, email="").update(email="accueil@structure.invalid")
-    return organisation.pk
+    organisations = type(submission.organisation).objects.filter(pk=submission.organisation_id)
+    organisations.filter(email="").update(email="accueil@structure.invalid")
+    recipients = get_kind(Submission).get_recipients([submission])[submission.pk]
+    return SubmissionLink(submission, recipients[0].reader).path
 
 
 def create_totals(counts, extract=None, **fields):

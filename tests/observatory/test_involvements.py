@@ -12,7 +12,6 @@ from observatory.indicators.services import install_default_indicators
 from observatory.involvements import EditionsDelivered
 from observatory.models import (
     Collection,
-    Cycle,
     Difficulty,
     Edition,
     EditionDelivery,
@@ -22,8 +21,9 @@ from observatory.models import (
 )
 from observatory.sentinels.services import open_cycle
 from tests.care.factories import create_centre, create_facility
-from tests.factories import create_person
+from tests.factories import create_person, now
 from tests.observatory import factories
+from tests.observatory.factories import create_cycle
 from tests.records import read_held, read_open_line, read_thread
 
 pytestmark = pytest.mark.django_db
@@ -59,9 +59,18 @@ def test_difficulty_leaves_the_record_and_the_home_page_together(clinic, manager
     if outcome == "forwarded":
         Difficulty.objects.get(theme="chirurgie").forwardings.create(authority="ars", text="Bloc fermé")
     else:
-        Cycle.objects.create(opened_on=today() + timedelta(days=1))
+        create_cycle(today() + timedelta(days=1))
     assert (severe_difficulties(manager).count, read_open_line(clinic, manager)) == (0, [])
     assert len(read_thread(clinic, manager, "difficulty")) == 2
+
+
+def test_survey_is_open_on_the_record_until_it_is_answered(manager):
+    sentinel = factories.create_sentinel()
+    cycle = open_cycle()
+    assert read_thread(sentinel.organisation, manager, "sentinel_answer") == []
+    assert len(read_open_line(sentinel.organisation, manager)) == 1
+    factories.answer_survey(cycle, sentinel)
+    assert read_thread(sentinel.organisation, manager, "sentinel_request") == []
 
 
 def test_sentinel_appointed_by_mistake_leaves_no_trace(manager):
@@ -97,7 +106,9 @@ def test_submission_is_open_while_somebody_must_act(manager, state, is_closed, i
     centre = create_centre()
     closed_on = today() if is_closed else None
     collection = Collection.objects.create(title="Données", year=2026, due_on=today(), closed_on=closed_on)
-    collection.submissions.create(organisation=centre, state=state)
+    collection.submissions.create(
+        organisation=centre, state=state, answered_at=None if state == "to_fill" else now()
+    )
     assert bool(read_open_line(centre, manager)) == is_open
     assert len(read_thread(centre, manager, "submission")) == 1
 

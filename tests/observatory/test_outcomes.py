@@ -55,7 +55,9 @@ def test_awaited_figures_are_asked_of_the_absorber_or_of_nobody(user, outcome, a
     create_sentinel(absorbed)
     collection = Collection.objects.create(title="Données", year=2026, due_on=care.days_from_today(30))
     collection.submissions.create(organisation=absorbed)
-    asked = Submission.objects.filter(organisation=absorbed).values_list("address", flat=True)
+    asked = Submission.objects.filter(organisation=absorbed, withdrawn_on=None).values_list(
+        "address", flat=True
+    )
 
     choose = {"submission": outcome}
     event = enter_event(EventKind.ABSORPTION, absorbed, user=user, new_organisation=absorber, choose=choose)

@@ -3,7 +3,7 @@
 from cms.privacy.subjects import Subject
 from observatory.models import Collection, Sentinel, Submission
 from observatory.personal_data import erase_from_submissions, erase_sentinels
-from observatory.submissions.services import SubmissionLink
+from observatory.submissions.request_kinds import SubmissionLink
 from tests.care.factories import LONG_AGO, create_facility
 from tests.care.helpers import read_fields
 from tests.observatory.factories import create_sentinel

@@ -7,7 +7,6 @@ import pytest
 from observatory.espace import get_user_submissions
 from observatory.models import (
     Collection,
-    Cycle,
     Edition,
     Extract,
     FortnightTotal,
@@ -26,6 +25,8 @@ from observatory.uploads import espace as uploads_espace
 from observatory.uploads import views as uploads_views
 from tests.care import factories as care_factories
 from tests.care.factories import LONG_AGO, create_facility, days_from_today
+from tests.factories import now
+from tests.observatory.factories import create_cycle
 from tests.public_site import restrict_to_signed_in
 from tests.routes import filter_found, get_route_context, make_request
 
@@ -93,8 +94,8 @@ def test_published_edition_is_searchable_and_can_be_requested_while_the_observat
 
 def test_site_lists_and_serves_only_published_syntheses(site):
     page = ObservatoryPage.objects.get()
-    published = Cycle.objects.create(opened_on=days_from_today(-14), published_on=days_from_today(0))
-    draft = Cycle.objects.create(opened_on=days_from_today(0))
+    published = create_cycle(days_from_today(-14), published_on=days_from_today(0))
+    draft = create_cycle(days_from_today(0))
     assert get_route_context(page)["synthesis"] == published
     assert list(get_route_context(page, "sentinelles/")["page_obj"]) == [published]
     served = filter_found(lambda row: get_route_context(page, f"sentinelles/{row.pk}/"), [published, draft])
@@ -137,7 +138,7 @@ def test_contact_uploads_for_their_own_monitored_boards_and_staff_for_all_monito
 
 def test_submission_is_pending_while_it_is_to_send_and_its_collection_is_open():
     pending = {submission(), submission(state="sent_back")}
-    for reason in ({"state": "submitted"}, {"state": "validated"}, {"closed_on": days_from_today(0)}):
+    for reason in ({"answered_at": now()}, {"withdrawn_on": LONG_AGO}, {"closed_on": LONG_AGO}):
         submission(**reason)
     assert set(Submission.objects.pending()) == pending
 

@@ -21,6 +21,7 @@ from tests.care import factories as care_factories
 from tests.care.helpers import find_growing_pages
 from tests.concurrency import run_race, without_locks
 from tests.observatory import factories as observatory_factories
+from tests.observatory.factories import create_cycle
 from tests.observatory.helpers import get_emails, get_page_text
 
 
@@ -60,10 +61,9 @@ def test_opening_link_records_nothing_and_second_answer_replaces_first(site):
 
 def test_previous_difficulties_are_shown_even_after_unanswered_cycle(site):
     sentinel = observatory_factories.create_sentinel()
-    observatory_factories.answer_survey(
-        services.open_cycle(on=date(2027, 1, 4)), sentinel, chirurgie=2, domicile=1
-    )
-    stale = services.open_cycle(on=date(2027, 2, 1))
+    observatory_factories.answer_survey(create_cycle(date(2027, 1, 4)), sentinel, chirurgie=2, domicile=1)
+    Cycle.objects.update(closed_on=date(2027, 2, 1))
+    stale = create_cycle(date(2027, 2, 1))
     services.open_cycle()
     assert "Chirurgie, signalé la dernière fois Toujours d’actualité ?" in get_page_text(
         Client(), observatory_factories.get_sentinel_link(sentinel)
@@ -108,7 +108,7 @@ def test_staff_record_phone_answers_of_non_respondents(manager_client):
     cycle = services.open_cycle()
     call = reverse("cycle:call", args=[Answer.objects.get().pk])
     manager_client.post(call, {"injoignable": ""})
-    assert "1er mars Saisir sa réponse" in get_page_text(manager_client, cycle.get_backoffice_url())
+    assert "Appel sans réponse le 1er mars" in get_page_text(manager_client, cycle.get_backoffice_url())
     manager_client.post(call, {"personnel": "1"})
     assert Answer.objects.get().noted_by.email == "rachid@reseau.invalid"
 
@@ -213,7 +213,7 @@ def test_concurrent_sentinel_appointments_are_serialized():
 
 
 def test_published_synthesis_names_nobody_and_closes_the_cycle(site, client):
-    cycle = Cycle.objects.create()
+    cycle = create_cycle()
     sentinel = observatory_factories.create_sentinel(care_factories.create_facility("Clinique Alpha"))
     observatory_factories.answer_survey(cycle, sentinel, chirurgie=2)
     for _ in range(2):
@@ -238,7 +238,7 @@ def test_view_query_counts_are_independent_of_sentinel_count(manager_client):
         care_factories.create_facility(None, "ME025")
         Lesson.objects.create(title="Constat", responsible=sentinel.person)
 
-    cycle = Cycle.objects.create()
+    cycle = create_cycle()
     names = ("sentinel:index", "difficulty:index", "lesson:index")
     assert (
         find_growing_pages(manager_client, [*map(reverse, names), cycle.get_backoffice_url()], add_rows) == []

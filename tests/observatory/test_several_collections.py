@@ -5,6 +5,8 @@ from datetime import date, timedelta
 from django.urls import reverse
 
 from care.models import TumorBoard, YearlyReview
+from cms.requests.kinds import get_kind
+from cms.requests.services import close, withdraw
 from observatory.indicators.figures import YearMeasurements
 from observatory.models import Chapter, Collection, Indicator, Report, Submission
 from observatory.reports.content import EditionContent
@@ -27,7 +29,9 @@ def collection():
 
 def answer(collection):
     submission = collection.submissions.latest("pk")
-    Submission.objects.filter(pk=submission.pk).update(state="submitted", submitted_on=factories.today())
+    Submission.objects.filter(pk=submission.pk).update(
+        state="submitted", submitted_on=factories.today(), answered_at=factories.now()
+    )
     return submission
 
 
@@ -40,7 +44,7 @@ def test_second_collection_counts_only_once_it_is_answered(collection):
     second = services.open_collection(
         title="Bis", year=2026, due_on=factories.today() + timedelta(days=9), indicators=[indicator]
     )
-    services.set_closed(collection=second, closed=True)
+    close(kind=get_kind(Submission), campaign=second)
     reading = YearMeasurements(2026).for_indicator(indicator)
     assert (reading.coverage.text, reading.provisional) == (
         "1 réponse sur 1, 1 à temps. 1 centre sur 2 dans la région",
@@ -52,6 +56,18 @@ def test_second_collection_counts_only_once_it_is_answered(collection):
     assert text == "1 réponse sur 2, 2 à temps"
 
 
+def test_withdrawn_organisation_leaves_the_response_rate(collection):
+    indicator = Indicator.objects.get(code="pps.remis")
+    centre = answer(collection).organisation
+    observatory_factories.create_indicator_value("pps.remis", 2026, 200, organisation=centre)
+    other = collection.submissions.create(
+        organisation=care_factories.create_facility(), indicator_ids=[indicator.pk]
+    )
+    assert YearMeasurements(2026).for_indicator(indicator).coverage.text.startswith("1 réponse sur 2")
+    withdraw(request=other)
+    assert YearMeasurements(2026).for_indicator(indicator).coverage.text.startswith("1 réponse sur 1")
+
+
 def test_form_leads_to_the_open_collection_whose_links_explain_its_deletion(collection, manager_client):
     link = observatory_factories.get_submission_link(collection.submissions.get())
     assert YearlyReview.objects.exists()
@@ -60,8 +76,7 @@ def test_form_leads_to_the_open_collection_whose_links_explain_its_deletion(coll
     assert response.url == reverse("collection:index")
     assert not Collection.objects.exists()
     assert not YearlyReview.objects.exists()
-    assert "demande est annulée" in manager_client.get(link).text
-    assert "demande est annulée" not in manager_client.get(reverse("submission_form", args=["faux"])).text
+    assert "La demande a été retirée" in manager_client.get(link).text
 
 
 def test_freezing_warns_of_open_collections_waiting_answers_and_unread_texts(collection):
@@ -74,7 +89,7 @@ def test_freezing_warns_of_open_collections_waiting_answers_and_unread_texts(col
     observatory_factories.keep_indicators("pps.remis")
     for text in ("est encore ouverte", "1 réponse à valider", "encore à relire"):
         assert text in get_warnings()
-    services.set_closed(collection=collection, closed=True)
+    close(kind=get_kind(Submission), campaign=collection)
     collection.submissions.update(state="validated")
     assert "ollecte" not in get_warnings()
 

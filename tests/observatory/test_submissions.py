@@ -1,6 +1,6 @@
 """Tests of a 3C's submission, from the invitation e-mail to validation."""
 
-from datetime import date, timedelta
+from datetime import date
 from io import BytesIO
 
 import pytest
@@ -256,12 +256,7 @@ def test_figure_that_contradicts_another_needs_an_explanation(boards, cases, hel
     assert send("Une RCP a changé de 3C.").is_valid()
 
 
-def test_new_address_revokes_old_link_and_member_area_shows_own_link(manager_client, submission, clock):
-    old_link = observatory_factories.get_submission_link(submission)
-    clock.shift(timedelta(seconds=1))
-    decide(manager_client, submission, "adresse", address="remplacante@3c.invalid")
-    assert Client().get(old_link).status_code == 410
-    assert "remplacante@3c.invalid" in [mail.address for mail in get_emails("submission")]
+def test_member_area_shows_only_its_own_submissions(submission):
     client = Client()
     client.force_login(submission.organisation.directory_contacts.get().person.user)
     assert "Données 2026 : 3C Sud" in get_page_text(client, "/espace/")
@@ -286,6 +281,7 @@ def test_staff_submit_in_own_name_without_seeing_link(manager_client, submission
     assert "Année précédente : 200" in get_page_text(manager_client, page)
     manager_client.post(page, {"acte": "envoyer"} | cells())
     assert AuditEntry.objects.get(action="observatory.submit").user is not None
+    assert Submission.objects.get().noted_by.email == "rachid@reseau.invalid"
 
 
 def test_merging_duplicate_centre_keeps_its_submission(manager_client):
@@ -319,10 +315,14 @@ def test_link_to_the_centre_s_report_reaches_the_reviewer(manager_client, submis
     assert 'href="https://3c.exemple.invalid/rapport.pdf"' in page
 
 
-def test_closed_collection_takes_no_answer(manager_client, submission):
-    manager_client.post(reverse("collection:clore", args=[submission.collection_id]))
-    page = Client().post(observatory_factories.get_submission_link(submission), cells(), follow=True)
-    assert "cette collecte est close" in page.text
+def test_closed_collection_refuses_an_answer_and_keeps_what_was_typed(submission):
+    Collection.objects.update(closed_on=date(2027, 3, 1))
+    page = post(submission, more={"comment": "Une bonne année"})
+    assert "Cette demande est close" in page.text
+    assert "Une bonne année" in page.text
+    assert (
+        "cette collecte est close" in Client().get(observatory_factories.get_submission_link(submission)).text
+    )
 
 
 def test_collection_is_opened_and_shown_with_a_constant_query_count(manager_client, submission):

@@ -98,6 +98,7 @@ SCREENS = {
     "sent_convocation": detail("meeting", "meeting_id"),
     "sent_group_invitation": detail("groupmeeting", "meeting_id"),
     "sentinel_answer": detail("cycle", "cycle_id"),
+    "sentinel_request": detail("cycle", "cycle_id"),
     "signature": detail("membership", "membership_id"),
     "signing_link": pages("/admin/organisation/lien-de-signature/"),
     "site": pages(ORGANISATION),

@@ -124,7 +124,7 @@ def get_quality_tables(year: ReportingYear) -> list[ReportTable]:
 
 
 def get_sentinel_response_ratio(year: ReportingYear) -> Ratio:
-    totals = Answer.objects.filter(cycle__opened_on__range=year.period).aggregate(
+    totals = Answer.objects.filter(cycle__opened_on__range=year.period, withdrawn_on=None).aggregate(
         all=Count("pk"), given=Count("answered_at")
     )
     return Ratio(totals["given"], totals["all"])

@@ -16,10 +16,14 @@ from wagtail.admin.ui.tables import Column
 
 from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link, phone_link, status_tag
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
+from cms.core.errors import get_refusal
 from cms.core.french import format_count, french_date
+from cms.requests.backoffice.section import RequestsSection
+from cms.requests.kinds import get_kind
+from cms.requests.services import check_can_answer
 from observatory.forwarding.backoffice import ForwardToAuthorityView, get_forwarding_sections
 from observatory.models import Answer, Cycle, Difficulty, ObservatoryPage, Sentinel
 from observatory.sentinels import rules, services
@@ -50,7 +54,7 @@ class OpenCycleView(ActionView):
             consequences.append(f"Sans adresse e-mail, à appeler : {format_count(unreachable, 'structure')}.")
         consequences.append(
             "Sans réponse, le correspondant et son suppléant seront relancés le "
-            f"{french_date(today() + rules.REMINDER, 'j F')}.",
+            f"{french_date(today() + rules.DURATION - rules.REMINDER_NOTICE, 'j F')}.",
         )
         return consequences
 
@@ -103,9 +107,9 @@ class PublishSynthesisView(TransitionView):
             ]
         else:
             consequences = ["Les chiffres deviennent définitifs et l’enquête n’accepte plus de réponse."]
-            if today() <= self.object.closes_on:
+            if today() <= self.object.due_on and not self.object.closed_on:
                 consequences.append(
-                    f"Les sentinelles avaient jusqu’au {french_date(self.object.closes_on)} pour répondre."
+                    f"Les sentinelles avaient jusqu’au {french_date(self.object.due_on)} pour répondre."
                 )
             consequences += ["Les sentinelles reçoivent le lien de la synthèse."] if page_url else []
         return consequences if page_url else [*consequences, ObservatoryPage.OFFLINE]
@@ -146,11 +150,11 @@ class PhoneAnswerView(ActionView):
 
     @cached_property
     def answer(self):
-        return get_object_or_404(Answer.objects.select_related("cycle", "organisation"), pk=self.kwargs["pk"])
+        return get_object_or_404(get_kind(Answer).get_requests(), pk=self.kwargs["pk"])
 
     def dispatch(self, request, *args, **kwargs):
-        if self.user_has_permission("change") and Cycle.objects.current() != self.answer.cycle:
-            messages.warning(request, services.CYCLE_CLOSED_MESSAGE)
+        if self.user_has_permission("change") and (refusal := get_refusal(check_can_answer, self.answer)):
+            messages.warning(request, refusal)
             return redirect(self.get_back_url())
         return super().dispatch(request, *args, **kwargs)
 
@@ -198,10 +202,6 @@ def format_phone_contacts(sentinels: Iterable[Sentinel], organisation: Organisat
 
 
 class CycleDetailView(RecordInspectView):
-    @cached_property
-    def is_current(self):
-        return Cycle.objects.current() == self.object
-
     def get_summary(self):
         return rules.describe_participation(services.get_cycle_figures(self.object))
 
@@ -209,18 +209,7 @@ class CycleDetailView(RecordInspectView):
         cycle = self.object
         if cycle.published_on:
             return [Notice(f"Synthèse publiée le {french_date(cycle.published_on)}.", "info")]
-        if self.is_current:
-            message = (
-                f"Réponses attendues jusqu’au {french_date(cycle.closes_on)}, et acceptées jusqu’à la "
-                "publication."
-            )
-            return [Notice(message, "info")]
         return []
-
-    def format_answer_link(self, answer: Answer, label: str) -> str:
-        """Return a link to the telephone answer form, or "" if the user cannot record an answer."""
-        can_edit = self.is_current and self.user_has_permission("change")
-        return link(label, reverse("cycle:call", args=[answer.pk])) if can_edit else ""
 
     def format_forwarding(self, difficulty: Difficulty) -> str:
         """Return to whom a difficulty was forwarded or, if it was not, a link to forward it."""
@@ -234,8 +223,6 @@ class CycleDetailView(RecordInspectView):
         )
 
     def get_sections(self):
-        answers = self.object.answers.select_related("organisation", "sentinel__person", "noted_by")
-        answers = list(answers.order_by("organisation__search_text"))
         sentinels = services.get_sentinels_by_organisation()
         difficulties = [
             [
@@ -252,47 +239,16 @@ class CycleDetailView(RecordInspectView):
             .select_related("answer__organisation")
             .prefetch_related("forwardings")
         ]
-        unanswered = [
-            [
-                record.organisation,
-                format_phone_contacts(sentinels.get(record.organisation_id, ()), record.organisation),
-                french_date(record.called_on, "j F"),
-                self.format_answer_link(record, "Saisir sa réponse"),
-            ]
-            for record in answers
-            if not record.answered_at
-        ]
-        answered = [
-            [
-                record.organisation,
-                french_date(record.answered_at, "j F à H:i"),
-                record.sentinel.person if record.sentinel else record.noted_by or "",
-                self.format_answer_link(record, "Corriger"),
-            ]
-            for record in answers
-            if record.answered_at
-        ]
-        sections = [
+        return [
             TableSection(
                 "Difficultés",
                 ["Thème", "Structure", "Gravité", "Précisions", "Contact", "Transmission"],
                 difficulties,
                 "Aucune difficulté signalée.",
             ),
-            TableSection(
-                f"Sans réponse ({len(unanswered)})",
-                ["Structure", "Contact", "Dernier appel", "Réponse"],
-                unanswered,
-                "Toutes les structures ont répondu.",
-            ),
-            CollapsedTableSection(
-                f"Ont répondu ({len(answered)})", ["Structure", "Date", "Par", "Réponse"], answered
-            ),
+            RequestsSection(get_kind(Answer), self.object, self.request.user),
             self.build_fields_section("Synthèse", ["text", "published_by"]),
         ]
-        if unanswered and self.is_current and today() >= self.object.opened_on + rules.CALLS:
-            sections.insert(0, sections.pop(1))
-        return sections
 
 
 class CycleViewSet(RecordViewSet):
@@ -305,19 +261,23 @@ class CycleViewSet(RecordViewSet):
     transitions = (PublishSynthesisView, CorrectSynthesisView, WithdrawSynthesisView)
     list_display = [
         "__str__",
-        Column("answers", label="Réponses", accessor=lambda cycle: f"{cycle.answered} / {cycle.asked}"),
+        Column(
+            "answers",
+            label="Réponses",
+            accessor=lambda cycle: f"{cycle.answered_count} / {cycle.asked_count}",
+        ),
         AbsoluteDateColumn("published_on", label="Synthèse publiée le"),
     ]
     export = [
         ("Ouverte le", "opened_on"),
-        ("Sentinelles interrogées", "asked"),
-        ("Réponses", "answered"),
+        ("Sentinelles interrogées", "asked_count"),
+        ("Réponses", "answered_count"),
         ("Synthèse publiée le", "published_on"),
     ]
     extra_views = (("reponse/<int:pk>/", PhoneAnswerView, "call"),)
 
     def get_queryset(self, request):
-        return Cycle.objects.with_counts().order_by("-opened_on")
+        return get_kind(Answer).add_counts(Cycle.objects.all())
 
 
 class ForwardDifficultyView(ForwardToAuthorityView):

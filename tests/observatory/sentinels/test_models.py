@@ -1,10 +1,11 @@
-"""Who is a sentinel, and which survey accepts answers."""
+"""Who is a sentinel, and which survey awaits its synthesis."""
 
 import pytest
 
 from observatory.models import Cycle, Sentinel
 from tests import factories
 from tests.care.factories import LONG_AGO, create_facility, days_from_today
+from tests.observatory.factories import create_cycle
 
 pytestmark = pytest.mark.django_db
 
@@ -29,9 +30,9 @@ def test_sentinel_is_in_office_until_their_term_ends_they_leave_or_their_organis
     assert set(Sentinel.objects.in_office(days_from_today(-1))) == lasting | until_yesterday
 
 
-def test_only_the_latest_cycle_accepts_answers_until_its_figures_are_frozen():
-    assert Cycle.objects.current() is None
-    _, latest = (Cycle.objects.create(opened_on=days_from_today(offset)) for offset in (-14, 0))
-    assert Cycle.objects.current() == latest
+def test_only_the_latest_cycle_awaits_its_synthesis_until_its_figures_are_frozen():
+    assert Cycle.objects.awaiting_synthesis() is None
+    _, latest = (create_cycle(days_from_today(offset)) for offset in (-14, 0))
+    assert Cycle.objects.awaiting_synthesis() == latest
     Cycle.objects.filter(pk=latest.pk).update(figures={"answers": 3})
-    assert Cycle.objects.current() is None
+    assert Cycle.objects.awaiting_synthesis() is None

@@ -6,14 +6,19 @@ import pytest
 
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message, State
+from cms.requests import services as requests
+from cms.requests.kinds import get_kind
+from cms.requests.sending import get_owed_answers, send_due_emails
 from cms.site.editorial.models import Crisis
+from observatory.indicators.sources.network_output import get_sentinel_response_ratio
+from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Answer, Cycle, Difficulty, ObservatorySettings, Sentinel
 from observatory.sentinels import services
 from tests.care.factories import create_facility
 from tests.care.helpers import move_clock, read_fields
 from tests.effects import record_effects
 from tests.factories import create_person, now
-from tests.observatory.factories import answer_survey, create_sentinel
+from tests.observatory.factories import answer_survey, create_cycle, create_sentinel
 from tests.shared_fixtures import shared_fixture
 
 pytestmark = pytest.mark.usefixtures("manager", "anne", "bruno", "claire", "clock")
@@ -39,7 +44,7 @@ def claire(bruno):
 
 @pytest.fixture
 def cycle(db):
-    return Cycle.objects.create(opened_on=march(1))
+    return create_cycle(march(1))
 
 
 def march(day):
@@ -50,12 +55,22 @@ def asked(*names):
     return [("observatory.ask", f"{name}@x.invalid") for name in names]
 
 
-def run_schedule(*days):
-    """Run the schedule on these days of March, and return the e-mails."""
-    with record_effects() as effects:
-        for day in days:
-            services.run_survey_schedule(march(day))
-    return effects.emails
+def reminded(*names):
+    return [("requests.reminder", f"{name}@x.invalid") for name in names]
+
+
+@pytest.fixture
+def run_schedule(clock):
+    def run(*days):
+        """Run the jobs on these days of March, and return the e-mails."""
+        with record_effects() as effects:
+            for day in days:
+                move_clock(clock, 2027, 3, day, 9)
+                services.run_survey_schedule()
+                send_due_emails()
+        return effects.emails
+
+    return run
 
 
 def create_answers(cycle, *organisations):
@@ -71,18 +86,32 @@ def test_opening_asks_the_correspondents_and_not_their_deputies(anne, bruno):
         cycle = services.open_cycle()
     assert read_fields(cycle, "opened_on") == march(1)
     assert {answer.organisation for answer in cycle.answers.all()} == {anne.organisation, bruno.organisation}
-    assert (effects.actions, effects.emails) == (["observatory.open_cycle"], asked("anne", "bruno"))
+    assert (effects.actions, effects.emails) == (
+        ["observatory.open_cycle", "requests.ask"],
+        asked("anne", "bruno"),
+    )
 
 
-def test_no_cycle_opens_while_another_awaits_answers_or_twice_a_day_or_without_a_sentinel(cycle):
-    with pytest.raises(BusinessRuleError, match="attend encore"):
-        services.open_cycle(on=march(10))
-    assert services.get_opening_error(march(11)) == ""
-    Cycle.objects.update(figures={"answers": 3})
+def test_no_cycle_opens_while_another_awaits_answers_or_twice_a_day_or_without_a_sentinel(cycle, clock):
+    Cycle.objects.update(closed_on=march(1))
     assert "aujourd’hui" in services.get_opening_error()
-    assert services.get_opening_error(march(2)) == ""
+    move_clock(clock, 2027, 3, 10, 9)
+    assert services.get_opening_error() == ""
+    Cycle.objects.update(closed_on=None)
+    with pytest.raises(BusinessRuleError, match="attend encore"):
+        services.open_cycle()
+    move_clock(clock, 2027, 3, 11, 9)
+    assert services.get_opening_error() == ""
     Sentinel.objects.update(end_on=march(2))
-    assert "Aucune sentinelle" in services.get_opening_error(march(2))
+    assert "Aucune sentinelle" in services.get_opening_error()
+
+
+def test_next_cycle_closes_the_previous_for_good():
+    previous = create_cycle(date(2027, 2, 1))
+    services.open_cycle()
+    assert read_fields(previous, "closed_on") == march(1)
+    with pytest.raises(BusinessRuleError, match="Seule la dernière"):
+        requests.reopen(kind=get_kind(Answer), campaign=previous)
 
 
 def test_surveys_sleep_until_a_crisis_is_on(cycle):
@@ -92,7 +121,7 @@ def test_surveys_sleep_until_a_crisis_is_on(cycle):
     assert services.get_next_opening_date() == march(16)
 
 
-def test_schedule_opens_nothing_while_surveys_sleep_or_nobody_is_a_sentinel():
+def test_schedule_opens_nothing_while_surveys_sleep_or_nobody_is_a_sentinel(run_schedule):
     assert run_schedule(1) == []
     ObservatorySettings.objects.update(cadence="monthly")
     Sentinel.objects.update(end_on=march(1))
@@ -100,11 +129,11 @@ def test_schedule_opens_nothing_while_surveys_sleep_or_nobody_is_a_sentinel():
     assert not Cycle.objects.exists()
 
 
-def test_schedule_asks_reminds_has_the_team_call_and_write_then_opens_the_next_cycle(anne):
+def test_schedule_asks_reminds_has_the_team_call_and_write_then_opens_the_next_cycle(anne, run_schedule):
     ObservatorySettings.objects.update_or_create(defaults={"cadence": "fortnightly"})
     assert run_schedule(1, 4) == asked("anne", "bruno")
     Answer.objects.filter(organisation=anne.organisation).update(answered_at=now())
-    assert run_schedule(5) == asked("bruno", "claire")
+    assert run_schedule(5) == reminded("bruno", "claire")
     assert run_schedule(7) == []
     assert run_schedule(8) == [("observatory.calls", TEAM)]
     assert run_schedule(10) == []
@@ -112,26 +141,65 @@ def test_schedule_asks_reminds_has_the_team_call_and_write_then_opens_the_next_c
     assert run_schedule(16) == asked("anne", "bruno")
 
 
-def test_team_has_nobody_to_call_once_all_have_answered_and_is_asked_to_write_for_a_week(cycle, anne, bruno):
+@pytest.mark.parametrize(("day", "emails"), [(17, [("observatory.synthesis", TEAM)]), (18, [])])
+def test_team_has_nobody_to_call_and_is_asked_to_write_for_a_week(
+    cycle, anne, bruno, run_schedule, day, emails
+):
     create_answers(cycle, anne.organisation, bruno.organisation)
-    assert run_schedule(8, 18) == []
-    assert run_schedule(17) == [("observatory.synthesis", TEAM)]
+    assert run_schedule(8, day) == emails
 
 
-def test_deputy_is_asked_for_a_correspondent_without_an_address(cycle, anne, bruno):
+def test_team_is_notified_again_of_a_moved_deadline(cycle, anne, bruno, run_schedule):
+    create_answers(cycle, anne.organisation, bruno.organisation)
+    assert run_schedule(11) == [("observatory.synthesis", TEAM)]
+    requests.move_deadline(kind=get_kind(Answer), campaign=cycle, due_on=march(14))
+    assert run_schedule(14) == []
+    assert run_schedule(15) == [("observatory.synthesis", TEAM)]
+
+
+def test_deputy_is_asked_for_a_correspondent_without_an_address(cycle, bruno, run_schedule):
     bruno.person.emails.all().delete()
-    with record_effects() as effects:
-        services.send_survey_emails(cycle, march(1))
-    assert effects.emails == asked("anne", "claire")
+    assert run_schedule(1) == asked("anne", "claire")
 
 
-def test_shared_mailbox_gets_one_reminder(cycle, claire):
+def test_shared_mailbox_gets_one_reminder(cycle, claire, run_schedule):
     claire.person.emails.update(address="bruno@x.invalid")
-    assert run_schedule(5) == asked("anne", "bruno")
+    run_schedule(1)
+    assert run_schedule(5) == reminded("anne", "bruno")
 
 
-def test_answer_cancels_only_its_own_unsent_emails(cycle, bruno, manager):
-    run_schedule(5)
+def test_deputy_finds_the_survey_and_is_sent_it_without_delaying_the_reminder(claire, clock):
+    answer = services.open_cycle().answers.get(organisation=claire.organisation)
+    assert [owed.request for owed in get_owed_answers(claire.person)] == [answer]
+    move_clock(clock, 2027, 3, 4, 9)
+    with record_effects() as effects:
+        services.send_survey(sentinel=claire)
+    assert (effects.actions, effects.emails) == ([], asked("claire"))
+    assert read_fields(answer, "next_email_on") == march(5)
+
+
+@pytest.mark.parametrize(
+    ("role", "day", "is_asked"), [("holder", 2, True), ("deputy", 4, False), ("deputy", 5, True)]
+)
+def test_successor_is_asked_at_once_but_a_deputy_not_before_the_reminder(bruno, clock, role, day, is_asked):
+    services.open_cycle()
+    move_clock(clock, 2027, 3, day, 9)
+    person = create_person(email="ines@x.invalid")
+    with record_effects() as effects:
+        services.appoint_sentinel(organisation=bruno.organisation, person=person, role=role)
+    assert effects.emails[:-1] == (asked("ines") if is_asked else [])
+
+
+def test_withdrawn_organisation_is_in_no_figure(anne):
+    cycle = services.open_cycle()
+    requests.withdraw(request=cycle.answers.get(organisation=anne.organisation))
+    assert (services.get_cycle_figures(cycle)["asked"], cycle.count_silent()) == (1, 1)
+    assert get_sentinel_response_ratio(ReportingYear(2027)).denominator == 1
+
+
+def test_answer_cancels_only_its_own_unsent_emails(bruno, claire, manager):
+    cycle = services.open_cycle()
+    services.send_survey(sentinel=claire)
     Message.objects.filter(address="claire@x.invalid").update(state=State.ACCEPTED)
     with record_effects() as effects:
         answer = services.record_answer(
@@ -143,11 +211,6 @@ def test_answer_cancels_only_its_own_unsent_emails(cycle, bruno, manager):
         "bruno@x.invalid"
     ]
     assert (effects.actions[-1], effects.emails) == ("observatory.answer", [])
-
-
-def test_answer_to_an_earlier_cycle_is_refused(cycle, anne):
-    with pytest.raises(BusinessRuleError, match="terminée"):
-        answer_survey(Cycle.objects.create(opened_on=date(2027, 2, 1)), anne)
 
 
 def test_severe_difficulty_alerts_the_coordinator_and_the_team_once_without_its_text(cycle, anne):
@@ -173,7 +236,7 @@ def test_second_answer_drops_what_it_omits_unless_somebody_was_told(cycle, bruno
 
 def test_difficulty_of_the_last_answer_given_goes_on_or_is_solved(cycle, anne, bruno):
     january, february, unanswered = (
-        Cycle.objects.create(opened_on=day) for day in (date(2027, 1, 1), date(2027, 2, 1), date(2027, 2, 15))
+        create_cycle(day) for day in (date(2027, 1, 1), date(2027, 2, 1), date(2027, 2, 15))
     )
     (last,) = create_answers(january, anne.organisation)
     for theme, severity in (("chirurgie", 2), ("domicile", 1), ("rcp", 0)):
@@ -296,7 +359,7 @@ def test_proposed_successor_is_forgotten(anne, bruno):
 def test_synthesis_neither_names_an_organisation_nor_quotes_eight_words(cycle, anne, bruno, text, error):
     answer, _ = create_answers(cycle, anne.organisation, bruno.organisation)
     answer.difficulties.create(theme="rcp", severity=1, text=f"Hélas {QUOTED}")
-    (earlier,) = create_answers(Cycle.objects.create(opened_on=date(2027, 1, 1)), anne.organisation)
+    (earlier,) = create_answers(create_cycle(date(2027, 1, 1)), anne.organisation)
     earlier.difficulties.create(theme="rcp", severity=1, text="un deux trois quatre cinq six sept huit")
     found = services.get_anonymity_error(cycle, text)
     assert (error in found) if error else not found
@@ -316,7 +379,7 @@ def test_synthesis_needs_three_answers_reviewed_figures_and_an_anonymous_text(cy
         services.publish_synthesis(cycle=cycle, text="Rien.")
     assert effects.emails == [], "there is no public page to lead to"
     with pytest.raises(BusinessRuleError, match="déjà publiée"):
-        services.check_can_publish(Cycle.objects.with_counts().get())
+        services.check_can_publish(Cycle.objects.get())
 
 
 def test_first_publication_freezes_the_figures_and_tells_the_sentinels(site, cycle, anne, bruno, clock):
@@ -329,12 +392,12 @@ def test_first_publication_freezes_the_figures_and_tells_the_sentinels(site, cyc
         move_clock(clock, 2027, 3, 2, 9)
         services.publish_synthesis(cycle=cycle, text="Un bloc manque.")
     assert read_fields(cycle, "text", "published_on", "figures__answers") == ("Un bloc manque.", march(1), 3)
-    assert effects.actions == ["observatory.publish_synthesis"] * 2
+    assert effects.actions == ["requests.close", *["observatory.publish_synthesis"] * 2]
     assert effects.emails == [("observatory.published", f"{name}@x.invalid") for name in ("anne", "claire")]
 
 
 def test_synthesis_is_withdrawn_once_and_alone(cycle):
-    other = Cycle.objects.create(opened_on=date(2027, 1, 1))
+    other = create_cycle(date(2027, 1, 1))
     Cycle.objects.update(published_on=march(1))
     with record_effects() as effects:
         services.withdraw_synthesis(cycle=cycle)

@@ -4,14 +4,18 @@ from datetime import date
 
 import pytest
 
+from association.people.addresses.doors import change_address
 from care.models import EntryConfirmation, ErrorReport, TumorBoard, YearlyReview
 from cms.core.errors import BusinessRuleError
+from cms.requests import services as requests
+from cms.requests.sending import get_owed_answers
 from observatory.models import Collection, Indicator, IndicatorValue, Submission
 from observatory.submissions import services
-from observatory.submissions.services import SubmissionLink
+from observatory.submissions.request_kinds import SubmissionLink
 from tests.care.factories import LONG_AGO, create_centre, create_facility, create_secretary
 from tests.care.helpers import read_fields
 from tests.effects import record_effects
+from tests.factories import now
 from tests.observatory.factories import create_board, record_extract, record_year_2026
 from tests.shared_fixtures import shared_fixture
 
@@ -35,7 +39,9 @@ def submission():
         )
     ]
     collection = Collection.objects.create(title="Données", year=2026, opened_on=TODAY, due_on=DUE_ON)
-    return collection.submissions.create(organisation=centre, indicator_ids=[item.pk for item in indicators])
+    return collection.submissions.create(
+        organisation=centre, indicator_ids=[item.pk for item in indicators], sent_at=now()
+    )
 
 
 def build_cell(first="", reason="", why=""):
@@ -60,7 +66,7 @@ def test_opening_asks_each_organisation_for_its_own_indicators(submission):
         submission.organisation: (submission.indicator_ids, 18),
         hospital: ([delay.pk], None),
     }
-    assert effects.actions == ["observatory.open_collection"]
+    assert effects.actions == ["observatory.open_collection", "requests.ask"]
     assert effects.emails == [("observatory.submission", "direction@hopital.invalid"), *TO_SECRETARY]
 
 
@@ -70,35 +76,6 @@ def test_collection_needs_a_title_that_is_new_for_its_year_and_somebody_to_ask()
     Indicator.objects.update(requested_from="etablissements")
     with pytest.raises(BusinessRuleError, match="Aucun 3C"):
         open_collection("Données", 2027)
-
-
-def test_one_reminder_is_sent_in_the_last_week_while_the_answer_is_awaited():
-    def remind(*days):
-        with record_effects() as effects:
-            for day in days:
-                services.send_reminders(date(2027, 3, day))
-        return effects.emails
-
-    assert remind(23) == []
-    Submission.objects.update(state="submitted")
-    assert remind(24) == []
-    Submission.objects.update(state="to_fill")
-    assert remind(24, 25, 31) == TO_SECRETARY
-
-
-def test_collection_is_closed_and_reopened_alone(submission):
-    collection = submission.collection
-    other = Collection.objects.create(title="Autre", year=2026, due_on=DUE_ON)
-    with record_effects() as effects:
-        with pytest.raises(BusinessRuleError, match="déjà ouverte"):
-            services.set_closed(collection=collection, closed=False)
-        services.set_closed(collection=collection, closed=True)
-        assert [read_fields(row, "closed_on") for row in (collection, other)] == [TODAY, None]
-        with pytest.raises(BusinessRuleError, match="déjà close"):
-            services.set_closed(collection=collection, closed=True)
-        services.set_closed(collection=collection, closed=False)
-    assert read_fields(collection, "closed_on") is None
-    assert effects.actions == ["observatory.close_collection", "observatory.open_collection"]
 
 
 def test_deletion_takes_only_the_unanswered_reviews_that_the_collection_asked_for(submission):
@@ -123,15 +100,20 @@ def test_deletion_takes_only_the_unanswered_reviews_that_the_collection_asked_fo
         services.delete_collection(collection=submission.collection)
 
 
-def test_one_submission_is_withdrawn_unless_it_was_sent(submission):
-    Submission.objects.update(submitted_on=TODAY)
+def test_submission_that_was_sent_once_is_not_withdrawn(submission):
+    Submission.objects.update(state="sent_back", submitted_on=TODAY)
     with pytest.raises(BusinessRuleError, match="déjà été transmises"):
-        services.withdraw_submission(submission=submission)
-    Submission.objects.update(submitted_on=None)
-    with record_effects() as effects:
-        services.withdraw_submission(submission=submission)
-    assert not Submission.objects.filter(pk=submission.pk).exists()
-    assert (effects.actions, effects.emails) == (["wagtail.delete"], [])
+        requests.withdraw(request=submission)
+
+
+def test_boards_are_not_reviewed_while_their_submission_is_withdrawn(submission):
+    board = create_board(centre=submission.organisation)
+    TumorBoard.objects.update(opened_on=LONG_AGO)
+    submission = open_collection().submissions.get()
+    requests.withdraw(request=submission)
+    assert (read_fields(submission, "board_ids"), board.reviews.count()) == ([], 0)
+    requests.restore(request=submission)
+    assert (read_fields(submission, "board_ids"), board.reviews.count()) == ([board.pk], 1)
 
 
 def test_answered_collection_cannot_be_deleted(submission):
@@ -149,7 +131,7 @@ def test_draft_is_saved_then_submitted_once(submission):
     assert read_fields(submission, "state", "revision", "submitted_on") == ("submitted", 2, TODAY)
     assert read_fields(submission, "cells", "comment") == (answers["cells"], "Bien.")
     assert (effects.actions, effects.emails) == (["observatory.save_return", "observatory.submit"], [])
-    with pytest.raises(BusinessRuleError, match="déjà été envoyées"):
+    with pytest.raises(BusinessRuleError, match="déjà enregistrée"):
         services.save_submission(is_submitting=False, **answers)
 
 
@@ -182,7 +164,7 @@ def test_submitting_reviews_the_boards_and_confirms_those_without_a_correction(s
 )
 def test_submission_is_taken_back_until_validation_or_closing(submission, state, closed_on, reopened):
     other = submission.collection.submissions.create(organisation=create_facility())
-    Submission.objects.update(state=state)
+    Submission.objects.update(state=state, answered_at=now())
     Collection.objects.update(closed_on=closed_on)
     with record_effects() as effects:
         services.reopen_submission(submission=submission)
@@ -190,6 +172,9 @@ def test_submission_is_taken_back_until_validation_or_closing(submission, state,
         "to_fill" if reopened else state,
         state,
     ]
+    assert list(Submission.objects.pending()) == ([submission] if reopened else [])
+    assert read_fields(submission, "next_email_on") == (date(2027, 3, 24) if reopened else None)
+    assert effects.emails == []
     assert effects.actions == (["observatory.take_back_return"] if reopened else [])
 
 
@@ -228,35 +213,41 @@ def test_only_the_submitted_revision_that_was_read_is_validated(submission, stat
 
 
 def test_correction_is_asked_of_a_sent_submission_of_an_open_collection(submission):
-    Submission.objects.update(state="validated")
+    Submission.objects.update(state="validated", answered_at=now())
     with record_effects() as effects:
         services.request_correction(submission=submission, requested_corrections="Un zéro de trop")
     assert read_fields(submission, "state", "requested_corrections") == ("sent_back", "Un zéro de trop")
-    assert (effects.actions, effects.emails) == (["observatory.send_back"], TO_SECRETARY)
+    assert (effects.actions, effects.emails) == (["observatory.send_back", "requests.ask"], TO_SECRETARY)
     assert "Un zéro de trop" in effects.messages[0].text
-    for state, closed_on in (("sent_back", None), ("submitted", TODAY)):
-        Submission.objects.update(state=state)
+    assert list(Submission.objects.pending()) == [submission]
+    for answered_at, closed_on in ((None, None), (now(), TODAY)):
+        Submission.objects.update(answered_at=answered_at)
         Collection.objects.update(closed_on=closed_on)
         with pytest.raises(BusinessRuleError, match="en cours de saisie"):
             services.request_correction(submission=submission, requested_corrections="Encore")
 
 
-def test_new_address_alone_gets_the_link_and_the_old_link_saves_nothing(submission):
-    with record_effects() as effects:
-        for _ in range(2):
-            services.send_link_to_address(submission=submission, address="autre@3c.invalid")
-    assert read_fields(submission, "address") == "autre@3c.invalid"
-    assert SubmissionLink.get_revocations(submission.pk).count() == 1
-    assert effects.actions.count("observatory.send_return") == 1
-    assert effects.emails == [("observatory.submission", "autre@3c.invalid")]
+def test_link_that_was_replaced_meanwhile_saves_nothing(submission):
+    requests.change_recipient(request=submission, address="autre@3c.invalid")
     with pytest.raises(BusinessRuleError, match="remplacé"):
         services.save_submission(submission=submission, cells={}, comment="", is_submitting=True)
+
+
+def test_secretary_gets_the_link_again_at_her_new_address(submission, manager):
+    person = submission.organisation.directory_contacts.get().person
+    with record_effects() as effects:
+        change_address(person=person, former="maryse@3c.invalid", address="m@3c.invalid", user=manager)
+    assert ("observatory.submission", "m@3c.invalid") in effects.emails
 
 
 def test_link_is_for_the_chosen_address_and_the_contacts_of_the_site_or_of_its_parent(submission):
     secretary = submission.organisation.directory_contacts.get().person
     site = create_facility(kind="site", parent=submission.organisation)
-    create_secretary(create_facility(), "ailleurs@3c.invalid")
-    of_site = submission.collection.submissions.create(organisation=site, address="autre@3c.invalid")
+    stranger = create_secretary(create_facility(), "ailleurs@3c.invalid")
+    of_site = submission.collection.submissions.create(
+        organisation=site, address="autre@3c.invalid", sent_at=now()
+    )
     link = SubmissionLink(of_site, "autre@3c.invalid")
     assert set(link.get_allowed_recipients()) == {"autre@3c.invalid", secretary}
+    assert [answer.request for answer in get_owed_answers(secretary)] == [submission, of_site]
+    assert get_owed_answers(stranger.person) == []

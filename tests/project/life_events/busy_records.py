@@ -304,7 +304,7 @@ def give_directory_entries(cast):
 def give_surveys(cast):
     doctor, hospital = cast.doctor, cast.hospital
     sentinel = hospital.sentinels.create(person=doctor, **build_period())
-    observatory.answer_survey(create_row("observatory.Cycle", opened_on=care.LONG_AGO), sentinel, chirurgie=2)
+    observatory.answer_survey(observatory.create_cycle(care.LONG_AGO), sentinel, chirurgie=2)
     open_cycle()
     observatory.create_collection("pps.remis")
     observatory.record_year_2026({TumorBoard.objects.get(): 30})

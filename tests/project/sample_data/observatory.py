@@ -24,9 +24,10 @@ from observatory.models import (
 )
 from observatory.reports.services.editions import freeze_edition
 from observatory.sentinels import services as sentinels_services
-from observatory.sentinels.services import SentinelLink
+from observatory.sentinels.request_kinds import SentinelLink
 from tests import factories
 from tests.observatory import factories as observatory_factories
+from tests.observatory.factories import create_cycle
 
 REPORTED = "signale-par-une-sentinelle"
 
@@ -50,11 +51,12 @@ def populate(canary):
     Lesson.objects.create(title="Un constat", finding=REPORTED)
     sentinels = [observatory_factories.create_sentinel() for _ in range(3)]
     for opened_on in (date(2026, 1, 5), factories.today()):
-        cycle = Cycle.objects.create(opened_on=opened_on)
+        cycle = create_cycle(opened_on)
         for respondent in sentinels:
             observatory_factories.answer_survey(cycle, respondent, chirurgie=2)
         if opened_on < factories.today():
             sentinels_services.publish_synthesis(cycle=cycle, text="Un bloc manque.")
+    cycle.answers.create(organisation=factories.OrganisationFactory(), sent_at=factories.now())
     Difficulty.objects.update(text=REPORTED)
     Sentinel.objects.filter(pk=sentinels[2].pk).update(successor_name=REPORTED)
     create_evaluation(factories.today().year - 1)

@@ -12,7 +12,7 @@ from cms.privacy.subjects import Subject
 from cms.site.pages.models import ImageCredit
 from newsletter.audiences.models import Contact, Suppression
 from newsletter.audiences.personal_data import erase_contacts
-from observatory.submissions.services import SubmissionLink
+from observatory.submissions.request_kinds import SubmissionLink
 from tests.association.privacy.services.erasure_helpers import (
     EMAIL,
     MENTION,
