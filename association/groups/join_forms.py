@@ -46,6 +46,11 @@ class JoinRequestForm(EmailAddressForm):
 
 
 class JoinDecisionForm(forms.Form):
+    warning = (
+        "L’adresse e-mail est vérifiée, mais pas l’identité. Si vous acceptez, cette personne recevra les "
+        "convocations et pourra lire les documents du groupe."
+    )
+
     decision = forms.ChoiceField(
         label="Réponse",
         choices=[(JoinRequest.State.ACCEPTED, "Accepter"), (JoinRequest.State.DECLINED, "Refuser")],

@@ -8,7 +8,7 @@ from django.utils.functional import cached_property
 from wagtail.admin import messages
 
 from association.meetings.emails import NotificationResult
-from association.meetings.forms import CancelMeetingForm
+from association.meetings.forms import CancelMeetingForm, describe_cancellation
 from association.meetings.models import BaseMeeting
 from association.meetings.services import get_reminder_error
 from cms.backoffice.mail.local_mailbox import get_local_mailbox_buttons
@@ -79,11 +79,12 @@ class RecipientListView(NotifyInviteesView):
         return True
 
     def get_context_data(self, **kwargs):
+        context = super().get_context_data(**kwargs)
         sections = {}
         for addressee in self.addressees:
             if addressee.email:
                 sections.setdefault(addressee.heading, []).append(addressee)
-        return super().get_context_data(**kwargs) | {
+        return context | {
             "can_send": self.can_send,
             "sections": sections.items(),
             "without_email": [addressee for addressee in self.addressees if not addressee.email],
@@ -119,10 +120,4 @@ class BaseCancelView(NotifyInviteesView):
     form_class = CancelMeetingForm
 
     def get_consequences(self) -> list[str]:
-        meeting = self.object
-        if meeting.state == meeting.State.DRAFT:
-            return [f"Aucun e-mail n’est envoyé : la {meeting.noun} n’était pas convoquée."]
-        return [
-            f"{self.email_count_display} pour indiquer le motif et retirer le rendez-vous des agendas.",
-            f"Une {meeting.noun} annulée ne peut pas être rétablie : il faudra en préparer une autre.",
-        ]
+        return describe_cancellation(self.object, self.email_count_display)

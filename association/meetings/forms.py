@@ -74,3 +74,13 @@ class CancelMeetingForm(forms.Form):
         widget=forms.Textarea(attrs={"rows": 3}),
         help_text="Il figure dans l’e-mail d’annulation.",
     )
+
+
+def describe_cancellation(meeting: BaseMeeting, email_count_display: str) -> list[str]:
+    """Return the French sentences that say what cancelling a meeting will do."""
+    if meeting.state == meeting.State.DRAFT:
+        return [f"Aucun e-mail n’est envoyé : la {meeting.noun} n’était pas convoquée."]
+    return [
+        f"{email_count_display} pour indiquer le motif et retirer le rendez-vous des agendas.",
+        f"Une {meeting.noun} annulée ne peut pas être rétablie : il faudra en préparer une autre.",
+    ]

@@ -186,7 +186,7 @@ def choose_date_and_convene(lead, member, meeting, assert_accessible) -> None:
     lead.submit("Retenir cette date")
     expect(lead.page.locator("#modifier [value=mixed]")).to_be_checked()
     edit_next_meeting(lead, {"Lieu": meeting.place, "Lien": VIDEO_URL, "Ordre du jour": "Référentiel"})
-    lead.sees("3 e-mails seront envoyés")
+    lead.sees("Envoi de 3 e-mails")
     lead.page.evaluate("document.querySelectorAll('main details').forEach((fold) => { fold.open = true; })")
     assert_accessible(lead.page, fits=True)
     lead.submit("Convoquer")

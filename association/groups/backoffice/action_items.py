@@ -8,9 +8,8 @@ from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.text import capfirst
 
-from association.groups.action_form import ActionItemForm
+from association.groups.forms import ActionItemForm
 from association.groups.models import Action, StatusPeriod, WorkingGroup
-from association.groups.services import actions
 from association.people.models import User
 from cms.backoffice.display import link_to_record
 from cms.backoffice.transitions import TransitionView
@@ -21,12 +20,12 @@ from cms.core.primary_keys import parse_pk
 class ActionItemView(TransitionView):
     """The form that adds an action to a group, or changes the one that the query string names."""
 
-    slug = "action"
-    label = "Ajouter une action"
+    form_class = ActionItemForm
+    form: ActionItemForm
+    slug = form_class.slug
+    label = form_class.label
     button_label = "Enregistrer"
     icon = "tasks"
-    form_class = ActionItemForm
-    success_message = "l’action est enregistrée."
 
     @classmethod
     def is_possible(cls, record: Any) -> bool:
@@ -48,10 +47,7 @@ class ActionItemView(TransitionView):
         return super().get_context_data(**kwargs) | {"label": self.get_page_title()}
 
     def perform(self, data: dict[str, Any]) -> WorkingGroup:
-        if self.action_item:
-            actions.change_action(action=self.action_item, user=self.request.user, **data)
-        else:
-            actions.add_action(group=self.object, user=self.request.user, **data)
+        self.success_message = self.form.execute(data, self.request.user)
         return self.object
 
 

@@ -48,7 +48,7 @@ class AnswerJoinRequestView(ActionView):
             sentences.append(f"Sa présentation : « {join_request.introduction} »")
         return [
             *sentences,
-            "Si vous acceptez, elle reçoit les convocations et accède aux documents du groupe.",
+            JoinDecisionForm.warning,
         ]
 
     def perform(self, data: dict[str, Any]) -> WorkingGroup:

@@ -15,21 +15,7 @@ from cms.core.dated import today
 Role = GroupRole.Role
 
 
-class RepresentedOrganisationField(OrganisationField):
-    def __init__(self):
-        help_text = "Par défaut, l’organisation de son poste principal."
-        super().__init__("Organisation", required=False, help_text=help_text)
-
-
-class DecisionField(forms.CharField):
-    def __init__(self):
-        super().__init__(label="Désigné par", max_length=200, required=False, help_text=DECISION_HELP)
-
-
-class AddRoleForm(ConfirmWarningsForm):
-    terms = roles
-    group = forms.ModelChoiceField(label="Groupe", queryset=WorkingGroup.objects.all())
-    person = PersonField()
+class RoleForm(forms.Form):
     role = forms.ChoiceField(label="Rôle", choices=Role, initial=Role.MEMBER, widget=forms.RadioSelect)
     start_on = DatePickerField("À partir du", initial=today)
     end_on = LastDayField(
@@ -37,25 +23,23 @@ class AddRoleForm(ConfirmWarningsForm):
         required=False,
         help_text="Dernier jour inclus. Laissez vide si le rôle n’a pas de date de fin.",
     )
-    organisation = RepresentedOrganisationField()
-    decision = DecisionField()
+    organisation = OrganisationField(
+        "Organisation", required=False, help_text="Par défaut, l’organisation de son poste principal."
+    )
+    decision = forms.CharField(label="Désigné par", max_length=200, required=False, help_text=DECISION_HELP)
+
+
+class AddRoleForm(RoleForm, ConfirmWarningsForm):
+    terms = roles
+    field_order = ["group", "person"]
+
+    group = forms.ModelChoiceField(label="Groupe", queryset=WorkingGroup.objects.all())
+    person = PersonField()
     anyway = make_confirmation_field("Ajouter quand même cette personne")
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["group"].queryset = WorkingGroup.objects.running()
-
-
-class CorrectRoleForm(forms.Form):
-    role = forms.ChoiceField(label="Rôle", choices=Role, widget=forms.RadioSelect)
-    start_on = DatePickerField("À partir du")
-    end_on = LastDayField(
-        "Jusqu’au",
-        required=False,
-        help_text="Dernier jour inclus. Laissez vide si le rôle n’a pas de date de fin.",
-    )
-    organisation = RepresentedOrganisationField()
-    decision = DecisionField()
 
 
 class AddRoleView(term_actions.BaseStartTermView):
@@ -103,7 +87,7 @@ class EndRoleView(term_actions.BaseEndTermView):
 
 class CorrectRoleView(term_actions.BaseCorrectTermView):
     terms = roles
-    form_class = CorrectRoleForm
+    form_class = RoleForm
     instead = "terminez le rôle et ajoutez le suivant."
 
 

@@ -1,20 +1,20 @@
-"""Forms for the lead of a group: documents and members."""
+"""The forms that only the lead of a group has, and their way of naming a person."""
 
-from pathlib import PurePath
-from typing import Any, cast
+from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.core.files.uploadedfile import UploadedFile
-from django.utils.text import slugify
 
 from association.groups.espace.person_lookup import PERSON_NOT_FOUND_MESSAGE, find_verified_person
-from association.groups.forms import AttendanceForm, EndRoleForm, NotesForm, PublishMinutesForm
+from association.groups.forms import BaseAction, EndRoleForm
 from association.groups.join_forms import NameField
+from association.groups.meeting_actions import InvitePersonAction
+from association.groups.minutes_actions import RecordAttendanceAction
 from association.groups.models import GroupRole
 from association.groups.rules.address_lists import parse_entry, split_entries
+from association.groups.services import documents
 from association.groups.services.colleagues import Colleague
-from association.people.models import Person
+from association.people.models import Person, User
 from association.people.rules.names import find_medical_title
 from cms.backoffice.uploaded_documents import DocumentField
 from cms.core.cleaners import canonical_email
@@ -31,7 +31,12 @@ NAME_WITH_LIST_MESSAGE = (
 PERSON_LOOKUP_LABEL = "Adresse e-mail ou n° RPPS"
 
 
-class UploadDocumentForm(forms.Form):
+class UploadDocumentForm(BaseAction):
+    name = "document"
+    slug = "document"
+    label = "Déposer un document"
+    button_label = "Déposer le document"
+
     title = forms.CharField(label="Titre", max_length=150)
     file = DocumentField(
         label="Fichier", help_text="PDF, image PNG ou JPEG, ou document de bureautique sans macro."
@@ -48,6 +53,7 @@ class UploadDocumentForm(forms.Form):
 
     def __init__(self, *args, group, **kwargs):
         super().__init__(*args, **kwargs)
+        self.group = group
         self.fields["meeting"].queryset = group.meetings.defer("agenda", "summary")
         self.fields["meeting"].label_from_instance = lambda meeting: (
             f"{meeting.day:%d/%m/%Y}, {meeting.title}"
@@ -55,6 +61,17 @@ class UploadDocumentForm(forms.Form):
         if not self.is_bound:
             upcoming = group.meetings.filter(starts_at__date__gte=today()).exclude(state="cancelled")
             self.fields["meeting"].initial = upcoming.order_by("starts_at").first
+
+    def execute(self, data: dict[str, Any], user: User) -> str:
+        documents.add_document(
+            group=self.group, title=data["title"], upload=data["file"], meeting=data["meeting"], user=user
+        )
+        if data["meeting"]:
+            return "le document est ajouté à la réunion. Aucun e-mail n’a été envoyé."
+        return (
+            "le document est ajouté. Il est visible uniquement par les membres du groupe, qui en seront "
+            "informés demain matin."
+        )
 
 
 class PersonLookupForm(forms.Form):
@@ -116,7 +133,13 @@ class PersonLookupForm(forms.Form):
         return person
 
 
-class LeadAttendanceForm(PersonLookupForm, AttendanceForm):
+class LeadInviteAction(InvitePersonAction, PersonLookupForm):
+    pass
+
+
+class LeadAttendanceAction(PersonLookupForm, RecordAttendanceAction):
+    slug = "presence"
+
     person = forms.CharField(
         label="Autre participant (adresse e-mail ou n° RPPS)", max_length=254, required=False
     )
@@ -127,49 +150,14 @@ class LeadAttendanceForm(PersonLookupForm, AttendanceForm):
         return any(self[name].value() for name in ("person", "first_name", "last_name"))
 
 
-class LeadMinutesForm(NotesForm, PublishMinutesForm):
-    """The notes and the minutes of a meeting in one form, so that publishing loses nothing that was typed."""
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        if draft := self.meeting.draft_minutes:
-            self.fields["keeps_draft"] = forms.BooleanField(
-                label=f"Déjà joint, non publié : {PurePath(draft.name).name}",
-                required=False,
-                initial=True,
-                show_hidden_initial=True,
-            )
-
-    def has_file(self) -> bool:
-        return super().has_file() or self.keeps_draft()
-
-    def keeps_draft(self) -> bool:
-        """Return whether the file that was saved without publishing is still the one to publish."""
-        return "keeps_draft" in self.fields and self["keeps_draft"].data and not self["upload"].data
-
-    def has_shown_draft(self) -> bool:
-        """Return whether the page showed that file. A colleague may have saved it since it was opened."""
-        return self.add_initial_prefix("keeps_draft") in self.data
-
-
-class LeadDraftMinutesForm(LeadMinutesForm):
-    """The same form when it is saved without publishing, which ignores the correction."""
-
-    def clean_upload(self) -> UploadedFile | None:
-        """Validate the file, and give it its own name back, by which the lead will recognise it."""
-        if not self.cleaned_data["upload"]:
-            return None
-        stem = PurePath(self.cleaned_data["upload"].name).stem
-        upload = cast(UploadedFile, super().clean_upload())
-        upload.name = (slugify(stem) or "compte-rendu") + PurePath(str(upload.name)).suffix
-        return upload
-
-    def clean_correction(self) -> str:
-        return ""
-
-
-class AddMemberForm(PersonLookupForm):
+class AddMemberForm(BaseAction, PersonLookupForm):
     """A form for one person, or for a pasted list, which cleans to `entries` that are not looked up yet."""
+
+    name = "member"
+    slug = "membre"
+    label = "Ajouter un membre"
+    button_label = "Ajouter au groupe"
+    consequences = ["Chaque personne ajoutée reçoit un e-mail, et les convocations en cours."]
 
     person = forms.CharField(
         label=PERSON_LOOKUP_LABEL,

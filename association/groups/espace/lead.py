@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import cast
+from typing import Any
 
 from django.contrib import messages
 from django.db.models import Model, QuerySet
@@ -12,16 +12,17 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.views.generic import TemplateView
 
-from association.groups.action_form import ActionItemForm
 from association.groups.espace import forms
 from association.groups.espace.group_home import get_group_context
-from association.groups.espace.lead_meeting_panel import LeadMeetingPanel
+from association.groups.espace.lead_meeting_panel import NEXT_MEETING_ACTIONS, LeadMeetingPanel
 from association.groups.espace.pages import GroupPage, get_accessible_groups
 from association.groups.figures.participation import get_participation_rows, get_past_invitees
+from association.groups.forms import ActionItemForm
 from association.groups.models import GroupMeeting, WorkingGroup
 from association.groups.services.colleagues import Colleague, get_or_create_colleague
 from association.people.espace.pages import ServiceFormView
-from association.people.models import Person, User
+from association.people.models import Person
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.errors import BusinessRuleError
 from cms.core.refusals import shows_refusal_on_form
 from cms.forms.concurrent_edits import track_edits
@@ -39,7 +40,8 @@ TABS = {
 }
 #: The tab of each anchor that is inside a section.
 TAB_BY_ANCHOR = {
-    **dict.fromkeys(("preparer", "modifier", "inviter", "retirer", "annuler", "reponses"), "prochaine"),
+    "preparer": "prochaine",
+    **{action.slug: "prochaine" for action in NEXT_MEETING_ACTIONS},
     **dict.fromkeys(("presence", "compte-rendu"), "derniere"),
 }
 GROUP_SUSPENDED_MESSAGE = "Ce groupe est suspendu : son espace est en lecture seule."
@@ -84,8 +86,8 @@ class GroupManagementView(LeadPageMixin, TemplateView):
             tab = "derniere" if desk.has_minutes_to_write else "prochaine"
         if tab == "prochaine" and desk.has_selected_meeting_started:
             tab = "derniere"
-        meeting_forms = desk.get_last_meeting_forms() if tab == "derniere" else desk.get_next_meeting_forms()
-        for form in meeting_forms.values():
+        meeting_forms = desk.get_forms(tab)
+        for form in filter(None, meeting_forms.values()):
             track_edits(form)
         return super().get_context_data(**kwargs) | {
             **get_group_context(group),
@@ -128,11 +130,16 @@ class GroupManagementView(LeadPageMixin, TemplateView):
 class BaseLeadFormView(ServiceFormView):
     """The base view for a form submitted by a lead.
 
-    A subclass sets the `anchor` of its section on the page.
+    A subclass sets the `anchor` of its section on the page. Unless it defines `perform()`, its form is a
+    BaseAction.
     """
 
+    request: AuthenticatedRequest
     form_class: type[Form] = Form
     anchor = ""
+
+    def perform(self, data: dict[str, Any]) -> str | None:
+        return self.form.execute(data, self.request.user)
 
     def get_success_url(self):
         return get_lead_page_url(self.group, self.anchor, self.kwargs.get("meeting"))
@@ -144,10 +151,9 @@ class BaseLeadFormView(ServiceFormView):
 
 
 class LeadActionView(GroupManagementView, BaseLeadFormView):
-    """A POST-only action of the management page. On error, the page shows the bound form called `name`."""
+    """A POST-only action of the management page. On error, the page shows the bound form."""
 
     http_method_names = ["post", "options"]
-    name = ""
     #: The name of the rate limit that each valid submission counts towards, if any.
     rate_limit = ""
 
@@ -161,14 +167,17 @@ class LeadActionView(GroupManagementView, BaseLeadFormView):
         """
         return self.group
 
+    def get_refusal(self) -> str:
+        """Return why the action is not possible now, or ""."""
+        return GROUP_SUSPENDED_MESSAGE if self.suspended else ""
+
     def get_or_create_person(self, named: Person | Colleague) -> Person:
         """Return the person of a PersonLookupForm. Call it in the transaction of the action."""
         if isinstance(named, Person):
             return named
-        user = cast(User, self.request.user)
         try:
             return get_or_create_colleague(
-                group=self.group, colleague=named, source=Person.NAMED_BY_LEAD, user=user
+                group=self.group, colleague=named, source=Person.NAMED_BY_LEAD, user=self.request.user
             )
         except BusinessRuleError as error:
             raise BusinessRuleError(COLLEAGUE_REFUSED_MESSAGE) from error
@@ -183,8 +192,8 @@ class LeadActionView(GroupManagementView, BaseLeadFormView):
 
     def post(self, request, *args, **kwargs):
         self.get_target()
-        if self.suspended:
-            return self.redirect_with_error(GROUP_SUSPENDED_MESSAGE)
+        if refusal := self.get_refusal():
+            return self.redirect_with_error(refusal)
         return super().post(request, *args, **kwargs)
 
     @shows_refusal_on_form
@@ -198,7 +207,7 @@ class LeadActionView(GroupManagementView, BaseLeadFormView):
     def form_invalid(self, form):
         if not form.fields:  # The form is only a button, so it has no place to show errors.
             return self.redirect_with_error(" ".join(form.non_field_errors()))
-        context = self.get_context_data(form=form, bound={self.name: form}, problem=self.anchor)
+        context = self.get_context_data(form=form, bound={form.name: form}, problem=self.anchor)
         return self.render_to_response(context)
 
 

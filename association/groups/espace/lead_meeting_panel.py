@@ -7,18 +7,31 @@ from django.conf import settings
 from django.forms import Form
 from django.utils import timezone
 
-from association.groups import forms
-from association.groups.espace.forms import LeadAttendanceForm, LeadMinutesForm, PersonLookupForm
+from association.groups import meeting_actions, minutes_actions
+from association.groups.espace.forms import LeadAttendanceAction, LeadInviteAction
 from association.groups.models import GroupMeeting, Invitee, WorkingGroup
-from association.groups.rules.meetings import GroupMeetingAction
 from association.groups.services import recipients
-from association.groups.services.meetings import is_action_allowed
 from association.meetings.emails import get_organiser
-from association.meetings.forms import CancelMeetingForm
 from association.meetings.services import get_location_errors
+from cms.core.errors import get_refusal
 
 State = GroupMeeting.State
 MAX_PAST_MEETINGS_SHOWN = 24
+NEXT_MEETING_ACTIONS = (
+    meeting_actions.ConveneMeetingAction,
+    meeting_actions.RecordAnswersAction,
+    meeting_actions.RemindInviteesAction,
+    meeting_actions.EditMeetingAction,
+    LeadInviteAction,
+    meeting_actions.RemoveGuestAction,
+    meeting_actions.CancelMeetingAction,
+)
+LAST_MEETING_ACTIONS = (
+    LeadAttendanceAction,
+    minutes_actions.PublishMinutesAction,
+    meeting_actions.EditMeetingAction,
+    meeting_actions.CancelMeetingAction,
+)
 
 
 class LeadMeetingPanel:
@@ -80,11 +93,9 @@ class LeadMeetingPanel:
         return self._find_selected(self.started_meetings) is not None
 
     @property
-    def location_errors(self) -> list[str]:
-        """What the next meeting lacks before it can be convened."""
-        if self.next is None or self.next.state != State.DRAFT:
-            return []
-        return get_location_errors(self.next)
+    def is_location_missing(self) -> bool:
+        """Whether the next meeting lacks its place or its link."""
+        return self.next is not None and bool(get_location_errors(self.next))
 
     @cached_property
     def calendar_reply_email(self) -> str:
@@ -97,28 +108,9 @@ class LeadMeetingPanel:
         return next((meeting for meeting in meetings if meeting.pk == self.wanted), None)
 
     @cached_property
-    def recipients(self) -> list[Invitee]:
-        """The people who would be invited if the next meeting were convened."""
-        return recipients.get_invitees_to_convene(self.next)
-
-    @property
-    def recipients_with_email(self) -> list[Invitee]:
-        return [invitee for invitee in self.recipients if invitee.person.preferred_email]
-
-    @property
-    def to_call(self) -> list[Invitee]:
-        """The recipients who have no e-mail address."""
-        return [invitee for invitee in self.recipients if not invitee.person.preferred_email]
-
-    @cached_property
     def invited(self) -> list[Invitee]:
         """The invitees of the next meeting."""
         return list(recipients.get_invited(self.next))
-
-    @property
-    def has_guests(self) -> bool:
-        """Whether somebody from outside the group is on the list of the next meeting."""
-        return self.next is not None and recipients.get_guests(self.next).exists()
 
     @property
     def accepted(self) -> list[Invitee]:
@@ -132,30 +124,17 @@ class LeadMeetingPanel:
     def unanswered(self) -> list[Invitee]:
         return [row for row in self.invited if not row.answer]
 
-    @property
-    def last_actions(self) -> list[str]:
-        """The actions that the services allow on the meeting to write up."""
-        return [action for action in GroupMeetingAction if is_action_allowed(self.last, action)]
+    def get_forms(self, tab: str) -> dict[str, Form | None]:
+        """Return the blank form of each meeting action of a tab by name, or None if it is not allowed now."""
+        if tab == "derniere":
+            return {action.name: build_form(action, self.last) for action in LAST_MEETING_ACTIONS}
+        if tab == "prochaine":
+            forms = {action.name: build_form(action, self.next) for action in NEXT_MEETING_ACTIONS}
+            return forms | {"plan": meeting_actions.PlanMeetingAction(auto_id="preparer-%s")}
+        return {}
 
-    def get_next_meeting_forms(self) -> dict[str, Form]:
-        """Return the blank forms that plan a meeting and prepare the next one, by name."""
-        forms_by_name: dict[str, Form] = {"plan": forms.MeetingForm(auto_id="preparer-%s")}
-        if self.next:
-            forms_by_name["change"] = forms.EditMeetingForm(meeting=self.next, auto_id="modifier-%s")
-            forms_by_name["remove_guest"] = forms.RemoveGuestForm(meeting=self.next, auto_id="retirer-%s")
-            forms_by_name["cancel"] = CancelMeetingForm(auto_id="annuler-%s")
-            forms_by_name["guest"] = PersonLookupForm(auto_id="inviter-%s")
-            if self.next.state == State.CONVENED:
-                forms_by_name["answers"] = forms.AnswersForm(meeting=self.next, auto_id="reponses-%s")
-        return forms_by_name
 
-    def get_last_meeting_forms(self) -> dict[str, Form]:
-        """Return the blank forms of the meeting to write up, by name."""
-        if self.last is None:
-            return {}
-        return {
-            "attendance": LeadAttendanceForm(meeting=self.last, auto_id="presence-%s"),
-            "minutes": LeadMinutesForm(meeting=self.last, auto_id="compte-rendu-%s"),
-            "change": forms.EditMeetingForm(meeting=self.last, auto_id="modifier-%s"),
-            "cancel": CancelMeetingForm(auto_id="annuler-%s"),
-        }
+def build_form(action: type[meeting_actions.BaseMeetingAction], meeting: GroupMeeting | None) -> Form | None:
+    if meeting is None or get_refusal(action.guard, meeting):
+        return None
+    return action(meeting=meeting, auto_id=f"{action.slug}-%s")

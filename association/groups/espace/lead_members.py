@@ -27,7 +27,6 @@ from cms.core.french import format_count
 
 class AddMemberView(LeadActionView):
     form_class = forms.AddMemberForm
-    name = "member"
     anchor = "membre"
 
     def form_valid(self, form: Form) -> HttpResponse:

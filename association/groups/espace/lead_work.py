@@ -5,38 +5,24 @@ from typing import Any
 
 from django.shortcuts import get_object_or_404
 
-from association.groups.action_form import ActionItemForm
 from association.groups.espace import forms
 from association.groups.espace.lead import LeadActionView, LeadFormView
+from association.groups.forms import ActionItemForm
 from association.groups.models import Action, GroupDocument
 from association.groups.services import actions, documents
-from cms.backoffice.views.base import AuthenticatedRequest
 
 
-class AddDocumentView(LeadActionView):
-    form_class = forms.UploadDocumentForm
-    name = "document"
-    anchor = "document"
-    rate_limit = "group_document"
-    success_message = (
-        "Le document est ajouté. Il est visible uniquement par les membres du groupe, qui en seront "
-        "informés demain matin."
-    )
+class BaseAddView(LeadActionView):
+    """The base view of an action that adds something to the group."""
 
-    def get_form_kwargs(self):
+    def get_form_kwargs(self) -> dict[str, Any]:
         return super().get_form_kwargs() | {"group": self.group}
 
-    def perform(self, data):
-        documents.add_document(
-            group=self.group,
-            title=data["title"],
-            upload=data["file"],
-            meeting=data["meeting"],
-            user=self.request.user,
-        )
-        if data["meeting"]:
-            return "Le document est ajouté à la réunion. Aucun e-mail n’a été envoyé."
-        return None
+
+class AddDocumentView(BaseAddView):
+    form_class = forms.UploadDocumentForm
+    anchor = "document"
+    rate_limit = "group_document"
 
 
 class RemoveDocumentView(LeadActionView):
@@ -58,17 +44,9 @@ class RestoreDocumentView(LeadActionView):
         documents.restore_document(document=document, user=self.request.user)
 
 
-class AddActionView(LeadActionView):
+class AddActionView(BaseAddView):
     form_class = ActionItemForm
-    name = "action"
     anchor = "action"
-    success_message = "L’action est enregistrée. Les membres la voient dans leur espace, sans e-mail."
-
-    def get_form_kwargs(self):
-        return super().get_form_kwargs() | {"group": self.group}
-
-    def perform(self, data):
-        actions.add_action(group=self.group, user=self.request.user, **data)
 
 
 class CloseActionItemView(LeadActionView):
@@ -93,10 +71,8 @@ class DropActionView(CloseActionItemView):
 
 
 class EditActionView(LeadFormView):
-    request: AuthenticatedRequest
     form_class = ActionItemForm
     anchor = "action"
-    success_message = "L’action est enregistrée."
 
     @cached_property
     def action_item(self) -> Action:
@@ -107,6 +83,3 @@ class EditActionView(LeadFormView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(**kwargs) | {"page_title": "Modifier l’action"}
-
-    def perform(self, data: dict[str, Any]) -> None:
-        actions.change_action(action=self.action_item, user=self.request.user, **data)

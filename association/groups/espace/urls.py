@@ -32,27 +32,10 @@ lead_urls = [
     path("demandes/<int:pk>/", lead_members.AnswerJoinRequestView.as_view(), name="lead_join_request"),
     path("sondage/", lead_meetings.GroupDatePollView.as_view(), name="lead_date_poll"),
     path("reunions/", lead_meetings.PlanMeetingView.as_view(), name="lead_plan"),
-    path("reunions/<int:meeting>/modifier/", lead_meetings.EditMeetingView.as_view(), name="lead_change"),
-    path(
-        "reunions/<int:meeting>/convoquer/", lead_meetings.ConveneMeetingView.as_view(), name="lead_convene"
-    ),
-    path("reunions/<int:meeting>/inviter/", lead_meetings.InvitePersonView.as_view(), name="lead_invite"),
-    path(
-        "reunions/<int:meeting>/retirer/", lead_meetings.RemoveGuestView.as_view(), name="lead_remove_guest"
-    ),
-    path("reunions/<int:meeting>/relancer/", lead_meetings.RemindInviteesView.as_view(), name="lead_remind"),
-    path("reunions/<int:meeting>/reponses/", lead_meetings.RecordAnswersView.as_view(), name="lead_answers"),
-    path("reunions/<int:meeting>/annuler/", lead_meetings.CancelMeetingView.as_view(), name="lead_cancel"),
-    path(
-        "reunions/<int:meeting>/presence/",
-        lead_meetings.RecordAttendanceView.as_view(),
-        name="lead_attendance",
-    ),
-    path("reunions/<int:meeting>/decisions/", lead_meetings.MeetingNotesView.as_view(), name="lead_record"),
-    path(
-        "reunions/<int:meeting>/compte-rendu/",
-        lead_meetings.PublishMinutesView.as_view(),
-        name="lead_minutes",
+    path("reunions/<int:meeting>/decisions/", lead_meetings.SaveMinutesView.as_view(), name="lead_record"),
+    *(
+        path(f"reunions/<int:meeting>/{view.slug}/", view.as_view(), name=f"lead_{view.form_class.name}")
+        for view in lead_meetings.MEETING_ACTION_VIEWS
     ),
 ]
 

@@ -7,8 +7,9 @@ from django.core.files.base import ContentFile
 from django.urls import reverse
 from django.utils import timezone
 
-from association.groups.backoffice.meeting_actions import StaffAttendanceForm
-from association.groups.forms import EditMeetingForm, NotesForm
+from association.groups.backoffice.meeting_actions import StaffAttendanceAction
+from association.groups.meeting_actions import EditMeetingAction
+from association.groups.minutes_actions import NotesForm
 from association.groups.models import GroupMeeting
 from association.groups.services import decisions, meetings
 from cms.backoffice.roles import Role
@@ -25,6 +26,7 @@ from tests.association.groups.helpers import (
 from tests.cms.backoffice.helpers import get_html
 from tests.cms.forms.helpers import answer_conflicts, read_form
 from tests.cms.site.search.files import make_docx
+from tests.files import PDF
 
 pytestmark = pytest.mark.django_db
 
@@ -46,7 +48,7 @@ def test_attendance_is_prefilled_from_answers_and_offers_members_who_were_not_in
     invitee = meetings.answer(invitee=meeting.invitees.get(), answer="remote")
     newcomer = factories.create_group_role(meeting.group).person
     left_blank = factories.create_group_role(meeting.group).person
-    form = StaffAttendanceForm(
+    form = StaffAttendanceAction(
         {f"p{invitee.person_id}": "absent", f"p{newcomer.pk}": "on_site"}, meeting=meeting
     )
     assert form[f"p{invitee.person_id}"].initial == "remote"
@@ -125,9 +127,12 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, create_staff_u
     assert list(meeting.decisions.values_list("text", "method")) == saved[1:]
     assert GroupMeeting.objects.get().summary == "Relu"
 
-    for data in ({}, {}, {"correction": "Une faute"}):
-        post("groupmeeting:publier", "lead_minutes", meeting.pk, **data)
-    assert GroupMeeting.objects.get().minutes_version == 2
+    opened = open_form("groupmeeting:noter", "derniere", "summary")
+    post("groupmeeting:noter", "lead_record", meeting.pk, **opened | {"upload": ContentFile(PDF, "CR.pdf")})
+    opened = open_form("groupmeeting:publier", "derniere", "summary")
+    post("groupmeeting:publier", "lead_minutes", meeting.pk, **opened)
+    meeting.refresh_from_db()
+    assert (meeting.has_uploaded_minutes, meeting.draft_minutes, meeting.summary) == (True, "", "Relu")
     for name, content, message in (
         ("cr.pdf", b"texte", "au format Word"),
         ("cr.docx", make_docx(""), "ouvre la nouvelle version"),
@@ -136,7 +141,7 @@ def test_same_inputs_give_same_results_in_both_interfaces(client, create_staff_u
             "groupmeeting:publier", "lead_minutes", meeting.pk, follow=True, upload=ContentFile(content, name)
         )
         assert message in get_html(page)
-    assert GroupMeeting.objects.get().minutes_version == 3
+    assert GroupMeeting.objects.get().minutes_version == 2
     download = client.get(reverse("espace_minutes", args=[meeting.pk]))
     assert ".docx" in download["Content-Disposition"]
     assert download.getvalue() == content
@@ -161,7 +166,7 @@ def test_mode_and_video_link_of_a_convened_meeting_stay_in_agreement():
     link = "https://visio.exemple.invalid/sein"
 
     def edit(**changes):
-        form = EditMeetingForm(meeting_data(**changes), meeting=meeting)
+        form = EditMeetingAction(meeting_data(**changes), meeting=meeting)
         assert form.is_valid()
         return meetings.change(meeting=meeting, **form.cleaned_data).meeting
 

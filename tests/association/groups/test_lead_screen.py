@@ -5,7 +5,6 @@ from datetime import timedelta
 
 import pytest
 from django.contrib.messages import get_messages
-from django.core.files.base import ContentFile
 from django.utils import timezone
 
 from association.groups.espace.lead import TABS
@@ -18,11 +17,10 @@ from tests.association.groups.helpers import (
     create_planned_meeting,
     get_group_emails,
     in_days,
-    mark_all_attended,
     move_to_past,
+    publish_meeting_minutes,
 )
 from tests.cms.backoffice.helpers import get_html
-from tests.files import DOCX
 
 pytestmark = pytest.mark.django_db
 
@@ -41,14 +39,6 @@ def post_action(client, meeting, name, follow=True, **data):
     return client.post(f"{SCREEN}reunions/{meeting.pk}/{name}/", data, follow=follow)
 
 
-def recorded(*decisions, summary=""):
-    """Return the POST data of the decisions form."""
-    data = {"summary": summary}
-    for rank, text in enumerate(decisions):
-        data |= {f"text_{rank}": text, f"method_{rank}": "consensus"}
-    return data
-
-
 def test_lead_drafts_previews_recipients_and_convenes(lead_client, workspace):
     factories.create_group_role(
         workspace.group, factories.create_person(first_name="Sans", last_name="Adresse")
@@ -56,14 +46,15 @@ def test_lead_drafts_previews_recipients_and_convenes(lead_client, workspace):
     page = lead_client.post(f"{SCREEN}reunions/", typed(), follow=True)
     text = get_html(page)
     for expected in (
-        "en préparation", "Salle des Essais", "14:30", "2 e-mails seront envoyés", "Marc Petit",
+        "en préparation", "Salle des Essais", "14:30", "Envoi de 2 e-mails", "Marc Petit",
         "à prévenir autrement", "Sans Adresse",
     ):  # fmt: skip
         assert expected in text, expected
+    assert workspace.marc.preferred_email not in text
     assert not Message.objects.exists(), "nobody is written to before the convocation"
     meeting = GroupMeeting.objects.get()
     text = get_html(post_action(lead_client, meeting, "convoquer"))
-    assert "La réunion est convoquée : 2 e-mails non envoyés" in text
+    assert "La réunion est convoquée. 2 e-mails non envoyés" in text
     assert "3 sans réponse" in text
     assert len(get_group_emails(workspace.marc)) == 1
 
@@ -79,31 +70,19 @@ def test_lead_group_emails_are_rate_limited(lead_client, workspace, set_rate_lim
     assert "La réunion est annulée" in get_html(post_action(lead_client, first, "annuler", reason="Grève"))
 
 
-def test_lead_records_decisions_then_publishes_and_corrects_minutes(lead_client, workspace):
-    meeting = move_to_past(create_planned_meeting(workspace.group))
-    rows = {f"p{row.person_id}": "on_site" for row in meeting.invitees.all()}
-    post_action(lead_client, meeting, "presence", follow=False, **rows)
-    data = recorded("Adopter le référentiel", "", "Revoir le circuit", summary="Tout fut dit.")
-    assert "sont enregistrés" in get_html(post_action(lead_client, meeting, "decisions", **data))
-    assert [decision.text for decision in meeting.decisions.all()] == [
-        "Adopter le référentiel",
-        "Revoir le circuit",
-    ]
-    text = get_html(post_action(lead_client, meeting, "compte-rendu", **data))
-    assert "Le compte rendu est publié" in text
-    assert f"/espace/groupes/comptes-rendus/{meeting.pk}/" in text
-    assert lead_client.get(f"/espace/groupes/comptes-rendus/{meeting.pk}/").getvalue().startswith(b"%PDF-")
-    post_action(
-        lead_client,
-        meeting,
-        "decisions",
-        follow=False,
-        **recorded("Adopter le référentiel", summary="Tout fut dit."),
-    )
-    assert "publiez une version corrigée" in get_html(lead_client.get(SCREEN))
-    assert "Champ requis" in get_html(post_action(lead_client, meeting, "compte-rendu"))
-    text = get_html(post_action(lead_client, meeting, "compte-rendu", correction="Une décision de trop"))
-    assert "version 2" in text
+def test_lead_is_offered_the_minutes_and_asked_to_correct_outdated_ones(lead_client, workspace):
+    meeting = publish_meeting_minutes(create_planned_meeting(workspace.group))
+    page = post_action(lead_client, meeting, "decisions", summary="Tout fut dit.")
+    assert f"/espace/groupes/comptes-rendus/{meeting.pk}/" in page.text
+    assert "publiez une version corrigée" in page.text
+
+
+def test_form_of_a_meeting_cancelled_meanwhile_is_not_offered_for_another(lead_client, workspace):
+    cancelled, _ = (create_planned_meeting(workspace.group, days=days) for days in (5, 9))
+    meetings.cancel(meeting=cancelled, reason="Grève")
+    page = post_action(lead_client, cancelled, "modifier", **typed())
+    assert "Cette réunion est annulée" in page.text
+    assert not page.context["forms"]["change"].is_bound
 
 
 def test_query_parameter_selects_meeting_of_own_group_only(lead_client, workspace):
@@ -235,46 +214,6 @@ def test_lead_announces_a_new_agenda_only_by_ticking_the_box(lead_client, worksp
     assert "nombre maximal" in post_action(lead_client, meeting, "modifier", **typed(notify="on")).text
     (email,) = get_group_emails(workspace.marc, "meeting_changed")
     assert "Budget" in email.text
-
-
-@pytest.mark.parametrize("keeps_draft", [True, False])
-def test_file_saved_as_a_draft_is_published_later_unless_unticked(lead_client, workspace, keeps_draft):
-    meeting = mark_all_attended(create_planned_meeting(workspace.group))
-    post_action(
-        lead_client,
-        meeting,
-        "decisions",
-        follow=False,
-        upload=ContentFile(DOCX, "CR mars.docx"),
-        **recorded("a"),
-    )
-    page = post_action(lead_client, meeting, "decisions", keeps_draft="on", **recorded("b"))
-    assert re.search(r"Déjà joint, non publié\s: cr-mars", page.text)
-    assert not GroupMeeting.objects.get().has_minutes
-
-    assert 'name="initial-keeps_draft"' in page.text
-    box = {"keeps_draft": keeps_draft, "initial-keeps_draft": True}
-    post_action(lead_client, meeting, "compte-rendu", follow=False, **box, **recorded("c"))
-    meeting.refresh_from_db()
-    with meeting.issued_documents.last().file.open() as published:
-        assert (published.read() == DOCX) == keeps_draft
-    assert not meeting.draft_minutes
-
-
-@pytest.mark.parametrize("action", ["decisions", "compte-rendu"])
-def test_page_opened_before_a_file_was_saved_leaves_it_alone(lead_client, workspace, action):
-    meeting = mark_all_attended(create_planned_meeting(workspace.group))
-    post_action(
-        lead_client,
-        meeting,
-        "decisions",
-        follow=False,
-        upload=ContentFile(DOCX, "CR mars.docx"),
-        **recorded("a"),
-    )
-    post_action(lead_client, meeting, action, follow=False, **recorded("b"))
-    meeting.refresh_from_db()
-    assert meeting.draft_minutes and not meeting.has_uploaded_minutes
 
 
 def test_draft_asks_for_its_place_and_a_new_link_allows_remote_answers(lead_client):

@@ -43,7 +43,7 @@ def test_convene_page_previews_recipients_and_sends_only_once(backoffice_client)
     assert "Envoi d’un e-mail (vers la boîte locale)" in page
     assert "durand@chu.invalid" in page
     assert "Sans adresse e-mail, à prévenir autrement (1)" in page
-    assert "Une personne n’a pas d’adresse e-mail : prévenez-la par un autre moyen" in page
+    assert "Dominique Petit" in page
     assert "05 61 00 00 00" in page
     assert not Message.objects.exists()
     first_result = get_html(backoffice_client.post(action_url(meeting, "convoquer"), follow=True))

@@ -7,7 +7,7 @@ from association.governance.meetings.backoffice.forms import InviteGuestForm
 from association.governance.meetings.services import agendas
 from association.governance.models import Body
 from association.governance.votes.services import resolutions
-from association.groups.backoffice.meeting_actions import InvitePersonForm
+from association.groups.backoffice.meeting_actions import StaffInviteAction
 from association.membership.models import Representative
 from association.merging.services.merging import merge
 from association.people.models import Person, PersonEmail
@@ -52,9 +52,10 @@ def test_impostor_cannot_be_trainer(impostor, office):
     )
 
 
-@pytest.mark.parametrize("form", [InviteGuestForm, InvitePersonForm])
-def test_impostor_cannot_be_guest(impostor, form):
-    assert DOUBT in form({"person": impostor.pk}).errors["person"][0]
+def test_impostor_cannot_be_guest(impostor):
+    data = {"person": impostor.pk}
+    for form in (InviteGuestForm(data), StaffInviteAction(data, meeting=factories.create_group_meeting())):
+        assert DOUBT in form.errors["person"][0]
 
 
 def test_impostor_cannot_sit_or_be_candidate_unless_member_vouches(impostor):
