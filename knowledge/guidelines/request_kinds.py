@@ -113,7 +113,11 @@ class ReviewRequest(PersonRequestKind[GuidelineReview]):
         return [request.person] if request.is_stage_open else []
 
     def explain_no_recipient(self, request: GuidelineReview) -> str:
-        return "Sans adresse e-mail" if request.is_stage_open else "Cette relecture n’est pas ouverte"
+        if request.is_stage_open:
+            return super().explain_no_recipient(request)
+        if request.next_email_on and not request.sent_at:
+            return "E-mail prévu à l’ouverture de cette relecture"
+        return "Cette relecture n’est pas ouverte"
 
     def get_title(self, request: GuidelineReview) -> str:
         return f"Relecture du référentiel « {request.page.draft_title} »"
