@@ -20,6 +20,7 @@ from cms.core.french import french_date
 from cms.links.tokens import PersonalLink
 from cms.mail.services import queue_email
 from cms.requests.kinds import Action, register
+from cms.requests.models import Status
 from observatory.models import Answer, Cycle, ObservatorySettings, Sentinel
 from observatory.sentinels import rules
 
@@ -127,7 +128,8 @@ class SurveyRequest(OrganisationRequestKind[Answer]):
         """Name who answered or, until then, whom to call."""
         if request.answered_at:
             return f"par {request.sentinel.person}" if request.sentinel else ""
-        people = [sentinel.person for sentinel in _get_sentinels(request)]
+        sentinels = _get_sentinels(request) if request.request_status == Status.AWAITED else []
+        people = [sentinel.person for sentinel in sentinels]
         lines = [(str(person), phone_link(person.phone)) for person in people]
         if request.called_on:
             lines.append(("Appel sans réponse le", french_date(request.called_on, "j F")))

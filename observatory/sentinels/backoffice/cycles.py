@@ -239,7 +239,7 @@ class CycleDetailView(RecordInspectView):
             .select_related("answer__organisation")
             .prefetch_related("forwardings")
         ]
-        return [
+        sections = [
             TableSection(
                 "Difficultés",
                 ["Thème", "Structure", "Gravité", "Précisions", "Contact", "Transmission"],
@@ -249,6 +249,10 @@ class CycleDetailView(RecordInspectView):
             RequestsSection(get_kind(Answer), self.object, self.request.user),
             self.build_fields_section("Synthèse", ["text", "published_by"]),
         ]
+        cycle = self.object
+        if not cycle.closed_on and today() >= cycle.calls_start_on and cycle.count_silent():
+            sections.insert(0, sections.pop(1))
+        return sections
 
 
 class CycleViewSet(RecordViewSet):
