@@ -19,12 +19,13 @@ class RequestLinkMixin(PersonalLinkMixin):
     """Load the request of a link as `self.asked`. A view that has a URL of its own sets `link_class`."""
 
     asked: Any
+    link_class: type[PersonalLink] = AnswerLink
     target_name = "asked"
     invalid_link_template: str | None = "cms/requests/link_expired.html"
     invalid_link_status = 410
 
     def load_link(self, token: str) -> PersonalLink | None:
-        if hasattr(self, "link_class"):
+        if self.link_class is not AnswerLink:
             return super().load_link(token)
         code, _, signed = token.partition(".")
         kind = find_kind(code)

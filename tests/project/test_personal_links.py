@@ -105,6 +105,22 @@ class AnyRow(tuple):
         return Anything("subject")
 
     @property
+    def title(self):
+        return Anything("title")
+
+    @property
+    def deadline(self):
+        return Anything("deadline")
+
+    @property
+    def path(self):
+        return reverse("governance_convocation", args=[TOKEN])
+
+    @property
+    def kind(self):
+        return Anything("kind")
+
+    @property
     def created_at(self):
         return Anything("created_at")
 

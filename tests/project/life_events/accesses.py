@@ -50,7 +50,7 @@ class Link:
 def list_link_classes(base=PersonalLink):
     for link_class in base.__subclasses__():
         has_targets = link_class.get_queryset.__func__ is not PersonalLink.get_queryset.__func__
-        if has_targets and not link_class.__module__.startswith("tests."):
+        if has_targets and hasattr(link_class, "purpose") and not link_class.__module__.startswith("tests."):
             yield link_class
         yield from list_link_classes(link_class)
 
