@@ -7,15 +7,19 @@ from django.utils import timezone
 
 from association.involvements.registry import Topic
 from association.involvements.story import Story
+from association.people.models import Person
 from association.people.services.staff import grant_role
+from association.questions.question import Condition
 from cms.backoffice.roles import Role
 from cms.core.dated import today
+from tests.association.questions.helpers import ask
 from tests.factories import OrganisationFactory, create_person
 from tests.records import read_held, read_open_line, read_thread
 from tests.training import factories
 from tests.training.registration.helpers import create_registration
 from training.catalogue.models import CourseTrainer, TrainingNeed
 from training.charter.models import Funder
+from training.charter.services.interests import request_missing_declarations
 from training.charter.services.versions import open_version
 from training.quality.models import Complaint, PartnerOpinion
 
@@ -128,6 +132,15 @@ def test_interests_are_told_once_whatever_the_versions_and_without_their_content
     assert read_thread(person, manager, "programme_interest") == [
         "Déclaration d’intérêts remise pour « Annonce »"
     ]
+
+
+def test_list_finds_those_who_were_only_asked_if_it_says_so(course, manager):
+    person = course.team.get().trainer.person
+    request_missing_declarations(charter=course.charters.get())
+    PartnerOpinion.objects.create(session=factories.create_session(course), person=person, due_on=today())
+    for code in ("programme_interest", "partner_opinion"):
+        assert ask(Person, manager, Condition(code)) == set()
+        assert ask(Person, manager, Condition(code, {"answer": ["silent"]})) == {person}
 
 
 def test_funder_is_the_legal_entity_that_has_its_siren(manager):

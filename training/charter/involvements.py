@@ -1,10 +1,12 @@
 """The funders of courses, and the interests that trainers declare for a programme."""
 
+from dataclasses import replace
+
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Left
 from django.utils.html import format_html
 
-from association.correspondence.requests.involvement import RequestInvolvement
+from association.correspondence.requests.involvement import ANSWER, RequestInvolvement
 from association.involvements.asking import Asking, Link, Period
 from association.involvements.events import ALL_EVENTS, EventKind
 from association.involvements.qualifiers import Choices
@@ -25,10 +27,9 @@ class DeclaredInterests(RequestInvolvement[ProgrammeInterest]):
     code = "programme_interest"
     label = "Liens d’intérêts déclarés pour une formation"
     noun = "une déclaration d’intérêts remise pour une formation"
-    qualifiers = (build_course_qualifier("charter__course"),)
+    qualifiers = (build_course_qualifier("charter__course"), replace(ANSWER, default=("answered",)))
     topic = Topic.TRAINING
     can_be_current = False
-    past_values = {}
 
     def get_rows(self) -> QuerySet[ProgrammeInterest]:
         """Each version of a funding file copies the answers of the one before. Keep the last copy."""
@@ -38,10 +39,6 @@ class DeclaredInterests(RequestInvolvement[ProgrammeInterest]):
         copies = copies.filter(charter__course=OuterRef("charter__course"))
         is_answer = Q(~Exists(copies), answered_at__isnull=False)
         return super().get_rows().filter(is_answer | self.kind.get_awaited_filter())
-
-    def filter_by_period(self, rows: QuerySet, period: Period, asking: Asking) -> QuerySet:
-        """A list finds those who declared, not those who were only asked."""
-        return super().filter_by_period(rows.exclude(answered_at=None), period, asking)
 
     def describe(self, row: ProgrammeInterest, reading: Reading) -> Sentence:
         if not row.answered_at:

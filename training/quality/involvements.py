@@ -1,12 +1,12 @@
 """Complaints about a course, and the opinions of trainers and employers."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
-from django.db.models import Q, QuerySet
+from django.db.models import Q
 from django.utils.html import format_html
 
-from association.correspondence.requests.involvement import RequestInvolvement
-from association.involvements.asking import Asking, Period
+from association.correspondence.requests.involvement import ANSWER, RequestInvolvement
 from association.involvements.events import ALL_EVENTS, DEPARTURES, EventKind
 from association.involvements.qualifiers import NumberRange
 from association.involvements.registry import Involvement, Line, Reading, Sentence, Topic, register
@@ -66,11 +66,7 @@ class Opinions(RequestInvolvement[PartnerOpinion]):
         build_course_qualifier("session__course"),
         build_session_qualifier("session"),
         NumberRange("mark", "Note sur 5", "mark"),
+        replace(ANSWER, default=("answered",)),
     )
     topic = Topic.TRAINING
     can_be_current = False
-    past_values = {}
-
-    def filter_by_period(self, rows: QuerySet, period: Period, asking: Asking) -> QuerySet:
-        """A list finds those who gave an opinion, not those who were only asked."""
-        return super().filter_by_period(rows.exclude(answered_at=None), period, asking)
