@@ -3,9 +3,8 @@
 from django.http import HttpRequest
 from django.urls import reverse
 
-from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.membership.dues.services.arrears import get_voting_rights
-from association.membership.models import ChangeProposal, Confirmation, ConfirmationCampaign, DuesSettings
+from association.membership.models import ChangeProposal, DuesSettings
 from association.organisations.models import Organisation
 from association.people.espace.registry import (
     EspacePanel,
@@ -37,26 +36,6 @@ def pending_proposal_panels(request: HttpRequest) -> list[EspacePanel]:
             reverse("espace_organisation_detail", args=[proposal.organisation_id]),
         )
         for proposal in proposals.select_related("organisation")
-    ]
-
-
-@register_espace_panel(order=35)
-def pending_confirmation_panels(request: HttpRequest) -> list[EspacePanel]:
-    """Return a panel for each unanswered yearly confirmation of an organisation the user represents."""
-    if not (organisation_ids := get_represented_ids(request)):
-        return []
-    unanswered = Confirmation.objects.unanswered().filter(
-        organisation__in=organisation_ids, campaign__in=ConfirmationCampaign.objects.running()
-    )
-    return [
-        EspacePanel(
-            f"Confirmez les informations de votre organisation : {confirmation.organisation}",
-            "Un clic suffit si tout est exact.",
-            ConfirmationLink(confirmation, request.user.person).path,
-            action="Voir et confirmer",
-            due=confirmation.campaign.deadline,
-        )
-        for confirmation in unanswered.select_related("organisation", "campaign")
     ]
 
 

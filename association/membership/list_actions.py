@@ -17,6 +17,7 @@ from association.membership.joining.services.admissions import DuesCall
 from association.membership.models import Membership
 from association.membership.rules.lifecycle import EventKind, Status
 from association.membership.services import memberships
+from association.people.recipients import Recipient
 from cms.backoffice.list_actions.registry import NO_EMAIL, ListAction, Target, register
 from cms.core.errors import get_refusal
 from cms.core.french import format_count, format_list
@@ -45,7 +46,7 @@ class MembershipAction(ListAction):
             else:
                 yield Target(organisation, key=membership.pk, note=self.describe(membership, recipient))
 
-    def get_refusal(self, membership: Membership, recipient: signing.SigningRecipient | None) -> str:
+    def get_refusal(self, membership: Membership, recipient: Recipient | None) -> str:
         raise NotImplementedError
 
     def describe(self, membership: Membership, recipient: Any) -> str:
@@ -78,7 +79,7 @@ class AdmitCandidates(MembershipAction):
             )
         return form
 
-    def get_refusal(self, membership: Membership, recipient: signing.SigningRecipient | None) -> str:
+    def get_refusal(self, membership: Membership, recipient: Recipient | None) -> str:
         return get_refusal(memberships.check_event_allowed, membership, EventKind.ADMISSION)
 
     def describe(self, membership: Membership, recipient: Any) -> str:
@@ -120,7 +121,7 @@ class SendSigningLinks(MembershipAction):
     permissions = ("membership.sign_membership",)
     consequences = ["Les liens envoyés auparavant pour ces admissions ne seront plus valables."]
 
-    def get_refusal(self, membership: Membership, recipient: signing.SigningRecipient | None) -> str:
+    def get_refusal(self, membership: Membership, recipient: Recipient | None) -> str:
         return get_refusal(signing.check_awaiting_signatures, membership) or ("" if recipient else NO_ADDRESS)
 
     def describe(self, membership: Membership, recipient: Any) -> str:

@@ -17,6 +17,7 @@ from association.membership.models import (
     Membership,
     MembershipEvent,
     Signature,
+    SigningLink,
 )
 from association.membership.rules.lifecycle import Status
 from association.membership.services.memberships import refresh_status
@@ -41,8 +42,12 @@ if TYPE_CHECKING:
 
 #: A membership's history is deleted with it. Its other related rows move to the surviving membership.
 HISTORY_MODELS = (CollegePeriod, MembershipEvent)
-#: The key that is unique per membership: one signature per text, and one due per year.
-UNIQUE_KEY_GETTERS = {Signature: attrgetter("text_id"), Due: attrgetter("year")}
+#: The key that is unique per membership: one signature per text, one request per campaign, one due per year.
+UNIQUE_KEY_GETTERS = {
+    Signature: attrgetter("text_id"),
+    SigningLink: lambda link: link.campaign_id or (link.revoked_at and -link.pk),
+    Due: attrgetter("year"),
+}
 PLANNED_CHANGE_MESSAGE = (
     "L’adhésion qui disparaîtrait a un changement prévu : sa fin, ou un nouveau collège. Annulez-le depuis "
     "sa fiche, fusionnez, puis signalez-le de nouveau s’il le faut."
@@ -153,7 +158,7 @@ def _plan_related_rows(
 
 
 def _is_disposable(row: Model) -> bool:
-    """Return whether the row is a due whose call, if any, is cancelled, or a signature without a proof."""
+    """Return whether the row is a due whose call, if any, is cancelled, or another row without a proof."""
     if isinstance(row, Due):
         return row.invoice_id is None or Due.objects.filter(pk=row.pk).in_state(DueState.EXEMPT).exists()
     return (

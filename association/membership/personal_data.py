@@ -94,15 +94,17 @@ declare_table(
     retention="Aussi longtemps que l’organisation est connue du réseau",
     erasure=Erasure.ANONYMISE,
     person=("recipient",),
+    address=("address",),
     texts=("remarks", "settlement"),
     export_columns={
         "Organisation": "organisation",
         "Demandée le": "asked_on",
+        "Autre destinataire": "address",
         "Changements de personnes": "remarks",
         "Suite donnée": "settlement",
     },
     reviewed_columns=("Changements de personnes", "Suite donnée"),
-    anonymous_values={"recipient": None},
+    anonymous_values={"recipient": None, "address": ""},
 )
 declare_table(
     "membership.DuesRate",

@@ -64,20 +64,20 @@ def get_dues_facts(year: Year) -> dict[int, YearFacts]:
     }
 
 
-def get_confirmation_steps(year: Year, current: QuerySet[Confirmation]) -> dict[int, YearFacts]:
-    awaited = current.filter(organisation__in=year.members, answered_at=None, campaign__closed_at=None)
+def get_confirmation_steps(year: Year, awaited: QuerySet[Confirmation]) -> dict[int, YearFacts]:
+    awaited = awaited.filter(organisation__in=year.members)
     return {
         member: YearFacts(
             Chapter.MEMBERSHIP,
             next_steps=[f"Confirmer ses coordonnées et ses représentants, d’ici le {french_date(deadline)}."],
         )
-        for member, deadline in awaited.values_list("organisation", "campaign__deadline")
+        for member, deadline in awaited.values_list("organisation", "campaign__due_on")
     }
 
 
-def get_signature_steps(year: Year, current: QuerySet[SigningLink]) -> dict[int, YearFacts]:
-    links = current.filter(membership__organisation__in=year.members, campaign__isnull=False)
-    links = links.select_related("campaign__text").annotate(member=F("membership__organisation"))
+def get_signature_steps(year: Year, awaited: QuerySet[SigningLink]) -> dict[int, YearFacts]:
+    links = awaited.filter(membership__organisation__in=year.members)
+    links = links.annotate(member=F("membership__organisation"))
     facts: dict[int, YearFacts] = {}
     link: Any
     for link in links.order_by("campaign"):

@@ -25,7 +25,7 @@ class Recipient:
     @property
     def reader(self) -> Person | str:
         """The owner of a personal link sent to this recipient: the person, or else the e-mail address."""
-        return self.record if isinstance(self.record, Person) else self.address
+        return self.record if isinstance(self.record, Person) else self.address.lower()
 
 
 #: The functions that find the recipients of organisations, by primary key. The membership app, which is

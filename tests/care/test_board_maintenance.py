@@ -8,8 +8,8 @@ from django.db import IntegrityError, connection, transaction
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
+from association.membership.confirmations.request_kinds import ConfirmationLink
 from association.membership.confirmations.services import confirmations as yearly
-from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.merging.services.merging import merge
 from association.organisations.models import Organisation, TreatmentLicence
 from association.privacy.services.former_contacts import get_former_contacts

@@ -8,8 +8,8 @@ import pytest
 from django.urls import reverse
 from openpyxl import load_workbook
 
+from association.membership.confirmations.request_kinds import ConfirmationLink
 from association.membership.confirmations.services import confirmations as yearly
-from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.merging.services.merging import merge
 from association.organisations.models import Organisation
 from care.care_services.backoffice import StaffServiceForm

@@ -19,7 +19,7 @@ from association.groups.services.join_requests import ApplicantLink
 from association.groups.services.meeting_emails import MeetingAnswerLink
 from association.meetings.date_polls import DatePollLink
 from association.membership import models as members
-from association.membership.confirmations.services.confirmations import ConfirmationLink
+from association.membership.confirmations.request_kinds import ConfirmationLink
 from association.membership.joining.services.applications import ApplicationLink
 from association.membership.joining.services.signing import SignatureLink
 from association.merging.services.merging import merge
@@ -74,7 +74,9 @@ def get_sent_links():
     convened = governance_data.get_convened_participant()
     invitee = GroupMeeting.objects.filter(state="convened").order_by("pk").first().invitees.get()
     members.SigningLink.objects.update(
-        person=representative_person, membership=organisation.memberships.get()
+        person=representative_person,
+        email=representative_person.preferred_email,
+        membership=organisation.memberships.get(),
     )
     signing_link = members.SigningLink.objects.get()
     members.Confirmation.objects.update(organisation=organisation)

@@ -92,6 +92,9 @@ class RecordSignatureView(MembershipTransition):
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"membership": self.object}
 
+    def get_initial(self):
+        return super().get_initial() | {"text": self.request.GET.get("texte")}
+
     def get_consequences(self):
         lacking = get_missing_requirements(self.object)
         if not lacking:

@@ -1,20 +1,16 @@
 """Models for the yearly confirmation of members’ data."""
 
-from datetime import date
-
 from django.conf import settings
 from django.db import models
 from django.db.models import Q
 from django.urls import reverse
-from django.utils import timezone
 
 from association.membership.confirmations.proposal_querysets import ProposalQuerySet
 from association.membership.confirmations.querysets import CampaignQuerySet, ConfirmationQuerySet
-from association.membership.confirmations.rules import accepts_answers
 from association.organisations.models.organisations import Organisation
 from association.people.models import Person
 from cms.core.account_field import account_field
-from cms.core.dated import today
+from cms.requests.models import Campaign, Request
 
 
 class ChangeProposal(models.Model):
@@ -72,7 +68,7 @@ class ChangeProposal(models.Model):
         return reverse("changeproposal:inspect", args=[self.pk])
 
 
-class ConfirmationCampaign(models.Model):
+class ConfirmationCampaign(Campaign):
     """A yearly campaign in which each member confirms, through a link, that its data is correct.
 
     It runs until its deadline, or until staff close it.
@@ -81,13 +77,8 @@ class ConfirmationCampaign(models.Model):
     year = models.PositiveSmallIntegerField(
         "année", unique=True, error_messages={"unique": "La confirmation de cette année est déjà ouverte."}
     )
-    deadline = models.DateField(
-        "date limite de réponse", help_text="Date incluse. Les liens de réponse expirent ensuite."
-    )
     opened_at = models.DateTimeField("ouverte le", auto_now_add=True)
     opened_by = account_field("ouverte par")
-    closed_at = models.DateTimeField("close le", null=True, blank=True, editable=False)
-    closed_by = account_field("close par")
 
     objects = CampaignQuerySet.as_manager()
 
@@ -101,20 +92,11 @@ class ConfirmationCampaign(models.Model):
     def __str__(self) -> str:
         return f"Confirmation annuelle {self.year}"
 
-    @property
-    def opened_on(self) -> date:
-        return timezone.localtime(self.opened_at).date()
-
-    def accepts_answers(self, on: date | None = None) -> bool:
-        """Return whether members can answer on a date, today by default."""
-        closed_on = timezone.localtime(self.closed_at).date() if self.closed_at else None
-        return accepts_answers(self.deadline, closed_on, on or today())
-
     def get_backoffice_url(self) -> str:
         return reverse("confirmationcampaign:inspect", args=[self.pk])
 
 
-class Confirmation(models.Model):
+class Confirmation(Request):
     """One organisation's part in a campaign: who was asked, their answer, and the follow-up by staff."""
 
     campaign = models.ForeignKey(
@@ -131,9 +113,6 @@ class Confirmation(models.Model):
     recipient = models.ForeignKey(
         Person, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="demandée à"
     )
-    asked_on = models.DateField("demandée le", null=True, blank=True)
-    reminded_on = models.DateField("dernière relance", null=True, blank=True)
-    answered_at = models.DateTimeField("confirmée le", null=True, blank=True)
     is_exact = models.BooleanField("tout est exact", default=False)
     proposal = models.ForeignKey(
         ChangeProposal,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime
+from datetime import datetime
 from typing import TYPE_CHECKING, Self
 
 from django.db import models
@@ -23,22 +23,17 @@ NEEDS_REVIEW = Q(proposal__state="waiting") | ~Q(remarks="") & Q(settled_at__isn
 
 
 class CampaignQuerySet(models.QuerySet):
-    def running(self, on: date | None = None) -> Self:
-        """Return the campaigns that are neither closed nor past their deadline on a date (default: today)."""
-        return self.filter(closed_at__isnull=True, deadline__gte=on or today())
+    def running(self) -> Self:
+        """Return the campaigns that are neither closed nor past their deadline."""
+        return self.filter(closed_on=None, due_on__gte=today())
 
-    def with_answer_counts(self) -> Self:
-        """Annotate the counts of organisations: `asked_count`, `answered_count` and `review_count`."""
-        answered = Q(confirmations__answered_at__isnull=False)
-        pending = answered & (
+    def with_review_count(self) -> Self:
+        """Annotate `review_count`, the number of answers that still need staff."""
+        pending = Q(confirmations__answered_at__isnull=False) & (
             Q(confirmations__proposal__state="waiting")
             | ~Q(confirmations__remarks="") & Q(confirmations__settled_at__isnull=True)
         )
-        return self.annotate(
-            asked_count=Count("confirmations"),
-            answered_count=Count("confirmations", filter=answered),
-            review_count=Count("confirmations", filter=pending),
-        )
+        return self.annotate(review_count=Count("confirmations", filter=pending))
 
 
 class ConfirmationQuerySet(BaseQuerySet):
@@ -54,9 +49,6 @@ class ConfirmationQuerySet(BaseQuerySet):
                 *cases, default=Value(ConfirmationProgress.REVIEWED.value), output_field=models.CharField()
             )
         )
-
-    def unanswered(self) -> Self:
-        return self.filter(answered_at__isnull=True)
 
     def to_review(self) -> Self:
         return self.filter(NEEDS_REVIEW, answered_at__isnull=False)

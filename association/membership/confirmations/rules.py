@@ -6,7 +6,6 @@ import hashlib
 import json
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date
 
 from django.db.models import TextChoices
 
@@ -18,11 +17,6 @@ class ConfirmationProgress(TextChoices):
     EXACT = "exact", "Tout est exact"
     TO_REVIEW = "to_review", "Corrections à examiner"
     REVIEWED = "reviewed", "Corrections examinées"
-
-
-def accepts_answers(deadline: date, closed_on: date | None, on: date) -> bool:
-    """Return whether a campaign is open on a date. The deadline is included, the closing date is not."""
-    return on <= deadline and (closed_on is None or on < closed_on)
 
 
 # The comparison of a change proposal with the current values, field by field.

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
 
@@ -17,7 +17,6 @@ from association.membership import year_facts
 from association.membership.involvements import CHANGE_PERMISSION, MembershipInvolvement
 from association.membership.joining.outcomes import RevokeSigningLink
 from association.membership.joining.resending import ResendSigningLink
-from association.membership.joining.rules.campaigns import CampaignState
 from association.membership.models import Application, FoundingText, Signature, SigningLink
 from association.membership.outcomes import ENDINGS
 from association.membership.rules.founding_texts import TextKind
@@ -25,6 +24,7 @@ from association.membership.rules.lifecycle import Status
 from cms.backoffice.display import Tone, link_to_record, status_tag
 from cms.core.dated import ends_after_q, today
 from cms.core.french import french_date
+from cms.requests.kinds import get_kind
 
 SIGN_PERMISSION = "membership.sign_membership"
 OPEN_STATES = (Application.State.RECEIVED, Application.State.CORRECTION)
@@ -110,7 +110,7 @@ class SigningLinks(MembershipInvolvement[SigningLink]):
     model = SigningLink
     permissions = (SIGN_PERMISSION,)
     person = ("person",)
-    start = "sent_at"
+    start = "asked_on"
     line = Line.OPEN
     position = 45
     outcomes = {
@@ -121,13 +121,9 @@ class SigningLinks(MembershipInvolvement[SigningLink]):
     unaffected_by = ALL_EVENTS - outcomes.keys()
 
     def get_current_filter(self) -> Q:
-        signatures = Signature.objects.filter(
-            membership=OuterRef("membership"), text=OuterRef("campaign__text")
-        )
-        for_campaign = Q(~Exists(signatures), campaign__state=CampaignState.OPEN)
-        for_admission = Q(campaign=None, membership__status=Status.ADMITTED)
-        works = Q(revoked_at=None, expires_on__gte=today())
-        return works & ends_after_q(today(), "membership__ended_on") & (for_campaign | for_admission)
+        for_admission = Q(campaign=None, membership__status=Status.ADMITTED, expires_on__gte=today())
+        for_admission &= ends_after_q(today(), "membership__ended_on")
+        return Q(revoked_at=None) & (get_kind(SigningLink).get_awaited_filter() | for_admission)
 
     def prepare(self, rows: QuerySet[SigningLink], reading: Reading) -> QuerySet[SigningLink]:
         rows = rows.select_related("campaign__text", "person", "membership__organisation")
@@ -138,9 +134,15 @@ class SigningLinks(MembershipInvolvement[SigningLink]):
         recipient = row.email
         if row.person and not reading.is_person:
             recipient = format_html("{} ({})", link_to_record(row.person), row.email)
-        validity = "annulé" if row.revoked_at else f"valable jusqu’au {french_date(row.expires_on)}"
+        details = [format_html("Envoyé à {}", recipient) if row.email else "Pas encore envoyé"]
+        if row.revoked_at or row.withdrawn_on:
+            details.append("Annulé")
+        elif row.campaign:
+            details.append(f"À signer avant le {french_date(row.campaign.due_on)}")
+        else:
+            details.append(f"Valable jusqu’au {french_date(row.expires_on)}")
         status = status_tag("Signature attendue", Tone.WARNING) if row.is_awaited else ""
-        return Sentence(text, [format_html("Envoyé à {}, {}", recipient, validity)], status)
+        return Sentence(text, details, status)
 
     def summarise(self, rows: Sequence[SigningLink], reading: Reading) -> list[str]:
         return [format_html("Signature attendue : {}", self.name_subject(row, reading)) for row in rows]
@@ -152,4 +154,4 @@ class SigningLinks(MembershipInvolvement[SigningLink]):
         return subject
 
     def get_year_facts(self, year: Year) -> dict[int, YearFacts]:
-        return year_facts.get_signature_steps(year, self.get_rows().filter(self.get_current_filter()))
+        return year_facts.get_signature_steps(year, get_kind(SigningLink).get_awaited())

@@ -71,7 +71,7 @@ declare_table(
     retention="Aussi longtemps que l’adhésion",
     erasure=Erasure.ANONYMISE,
     person=("person",),
-    address=("email",),
+    address=("email", "address"),
     export_columns={"Organisation": "membership__organisation", "Adresse": "email", "Envoyé le": "sent_at"},
     # The e-mails remain in the person's mailbox, so the links in them are revoked.
     anonymous_values={

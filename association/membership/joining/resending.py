@@ -7,14 +7,17 @@ from django.db.models import QuerySet
 from association.involvements.events import Change
 from association.involvements.resending import Resend
 from association.membership.joining.services import signing
-from association.membership.joining.services.campaigns import email_campaign_link
 from association.membership.models import Representative, SigningLink
 from association.people.models import Person
+from association.people.recipients import Recipient
+from cms.requests.kinds import get_kind
+from cms.requests.sending import mark_sent
 
 
 class ResendSigningLink(Resend[SigningLink]):
     subject = "son lien de signature"
     send_permissions = ("membership.sign_membership",)
+    unwatched = ("sent_at", "next_email_on")
 
     def is_due(self, row: SigningLink, person: Person) -> bool:
         return Representative.objects.active().of(row.membership.organisation_id).for_person(person).exists()
@@ -23,9 +26,7 @@ class ResendSigningLink(Resend[SigningLink]):
         return [SigningLink.objects.filter(membership=row.membership_id)]
 
     def send(self, row: SigningLink, person: Person, user: Any) -> None:
-        recipient = signing.SigningRecipient(person.preferred_email or "", person.formal_name, person)
-        link = signing.renew_link(link=row, recipient=recipient)
-        if link.campaign:
-            email_campaign_link(link, recipient)
-        else:
-            signing.email_admission_link(link, recipient)
+        signing.email_link(row, Recipient(person.preferred_email or "", person.formal_name, person))
+        if row.campaign:
+            kind = get_kind(SigningLink)
+            mark_sent(kind, kind.get_requests().filter(pk=row.pk))

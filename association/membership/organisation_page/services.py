@@ -24,7 +24,6 @@ from association.people.models import Person, User
 from association.people.organisation_links import (
     OrganisationLink,
     Role,
-    get_contact_emails,
     get_contacts,
     get_record_keepers,
 )
@@ -62,15 +61,17 @@ class Access:
 def get_access(organisation: Organisation, reader: Person | str | None) -> Access:
     """Return what a person, or the owner of an e-mail address, sees of an organisation."""
     keeps_record = reader is not None and reader in get_record_keepers(organisation)
-    is_named = isinstance(reader, Person) or reader in get_contact_emails(organisation, [Role.CORRESPONDENT])
+    contacts = list(get_contacts(organisation, Role.values))
+    roles = {contact.role for contact in contacts if contact.email.lower() == reader}
+    is_named = isinstance(reader, Person) or Role.CORRESPONDENT in roles
     if keeps_record and is_named:
         return Access(keeps_record=True, sees_invoices=True, sees_training=True)
-    billing_emails = get_contact_emails(organisation, [Role.BILLING])
+    has_billing_contact = any(contact.role == Role.BILLING for contact in contacts)
     # A mailbox that stands in for the representative sees the invoices only if they are sent to it.
     return Access(
         keeps_record=keeps_record,
-        sees_invoices=reader in billing_emails if billing_emails else keeps_record,
-        sees_training=reader in get_contact_emails(organisation, [Role.TRAINING]),
+        sees_invoices=Role.BILLING in roles if has_billing_contact else keeps_record,
+        sees_training=Role.TRAINING in roles,
     )
 
 

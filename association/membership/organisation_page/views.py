@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
@@ -21,8 +22,7 @@ from association.membership.confirmations.espace import (
     add_blank_contact_form,
 )
 from association.membership.confirmations.proposal_fields import CONTACTS_FIELD_NAME, get_current_field_values
-from association.membership.confirmations.services import confirmations
-from association.membership.confirmations.services.confirmations import ConfirmationLink
+from association.membership.confirmations.request_kinds import ConfirmationLink
 from association.membership.confirmations.services.proposals import (
     REPRESENTATIVE_PROPOSAL_PENDING,
     format_field_labels,
@@ -37,6 +37,8 @@ from cms.forms.views import EditLockMixin
 from cms.links.request_page import RequestLinkView
 from cms.links.tokens import PersonalLink
 from cms.links.views import PersonalLinkMixin
+from cms.requests.sending import OwedAnswer, get_owed_answers
+from cms.requests.services import record_answer
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -88,8 +90,8 @@ class OrganisationPageView(PersonalLinkMixin, OverviewMixin, EditLockMixin, Temp
         """The organisation's part in the running campaign, if the reader may answer it."""
         if not self.access.keeps_record:
             return None
-        confirmations = self.organisation.confirmations.select_related("campaign")
-        return next((row for row in confirmations if row.campaign.accepts_answers()), None)
+        running = ConfirmationLink.get_queryset().filter(request_is_open=True)
+        return running.filter(organisation=self.organisation).first()
 
     @property
     def awaited_confirmation(self) -> Confirmation | None:
@@ -116,12 +118,25 @@ class OrganisationPageView(PersonalLinkMixin, OverviewMixin, EditLockMixin, Temp
             "contacts": self.organisation.contacts.all(),
             "confirmation": self.confirmation,
             "awaited_confirmation": self.awaited_confirmation,
+            "owed_answers": self.list_owed_answers(),
             "correcting": False,
             "error": "",
         }
         if self.access.keeps_record:
             context |= self.get_record_context()
         return super().get_context_data(**context | kwargs)
+
+    def list_owed_answers(self) -> list[OwedAnswer]:
+        """Return what the reader owes for this organisation, except what this page itself answers.
+
+        An assistant may hold the link, so what they are asked in their own name is left out.
+        """
+        return [
+            answer
+            for answer in get_owed_answers(self.reader)
+            if answer.kind.get_subject(answer.request) == self.organisation
+            and answer.request != self.confirmation
+        ]
 
     def get_record_context(self) -> dict[str, Any]:
         values = self.get_initial_values()
@@ -170,16 +185,15 @@ class OrganisationPageView(PersonalLinkMixin, OverviewMixin, EditLockMixin, Temp
     def confirm(self) -> None:
         if self.confirmation is None:
             raise BusinessRuleError("La confirmation annuelle est terminée.")
-        confirmations.confirm(confirmation=self.confirmation)
+        record_answer(request=self.confirmation, values={})
         messages.success(self.request, "Merci, c’est confirmé.")
 
     def correct(self, values: dict[str, Any], comment: str, remarks: str) -> None:
         """Send corrections to staff, as the answer to the yearly confirmation if it is awaited."""
         author = str(self.reader)
         if confirmation := self.awaited_confirmation:
-            confirmations.correct(
-                confirmation=confirmation, values=values, comment=comment, remarks=remarks, author=author
-            )
+            corrections = {"values": values, "comment": comment, "author": author}
+            record_answer(request=confirmation, values={"corrections": corrections, "remarks": remarks})
         else:
             message = f"{remarks}\n{comment}"
             propose_by_link(organisation=self.organisation, values=values, comment=message, author=author)
@@ -206,3 +220,8 @@ class ConfirmationView(OrganisationPageView):
     @cached_property
     def organisation(self) -> Organisation:
         return cast(Confirmation, self.confirmation).organisation
+
+    @cached_property
+    def access(self) -> Access:
+        """Show the record to another address that staff chose, but neither the invoices nor the training."""
+        return replace(get_access(self.organisation, self.reader), keeps_record=True)

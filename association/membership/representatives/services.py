@@ -342,7 +342,8 @@ def get_link_recipients(organisation: Organisation) -> Iterator[Person | str]:
 def revoke_stale_signing_links(organisations: Collection[int]) -> None:
     """Revoke the unused signing links of people who do not represent these organisations today.
 
-    A link that was used to sign is not revoked, because its page is the proof of the signature.
+    A link that was used to sign is not revoked, because its page is the proof of the signature. In a
+    campaign, the next e-mail is the request itself, to whoever represents the member by then.
 
     Args:
         organisations: Primary keys.
@@ -356,7 +357,9 @@ def revoke_stale_signing_links(organisations: Collection[int]) -> None:
         person__isnull=False,
         revoked_at=None,
     )
-    links.filter(signatures=None).update(revoked_at=timezone.now())
+    unused = links.filter(signatures=None)
+    unused.filter(campaign__isnull=False, answered_at=None).update(sent_at=None)
+    unused.update(revoked_at=timezone.now())
 
 
 def reopen_signing_links(keys: Collection[int]) -> None:

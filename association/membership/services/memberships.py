@@ -33,6 +33,7 @@ from cms.core import audit
 from cms.core.dated import check_not_future, ends_after_q, get_last_day, has_ended, today
 from cms.core.errors import BusinessRuleError
 from cms.core.locks import lock_record
+from cms.requests.services import set_answered
 
 if TYPE_CHECKING:
     from django.core.files import File
@@ -128,6 +129,9 @@ def sign_text(
         capacity=capacity,
         scan=scan or "",
     )
+    for request in membership.signing_links.filter(campaign__text=text):
+        set_answered(request, on=signed_on)
+        request.save(update_fields=["answered_at", "withdrawn_on", "next_email_on"])
     audit.record(
         membership,
         "membership.sign",

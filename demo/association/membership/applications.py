@@ -5,12 +5,11 @@ Only fictitious organisations are shown unfavourably: all real establishments ha
 
 from datetime import date, timedelta
 
-from association.membership.joining.rules.campaigns import CampaignState
-from association.membership.joining.services.campaigns import get_campaign_members
-from association.membership.joining.services.signing import get_required_texts
+from association.membership.joining.services.signing import get_required_texts, get_signing_recipients
 from association.membership.models import (
     Application,
     FoundingText,
+    Membership,
     Signature,
     SignatureCampaign,
     SigningLink,
@@ -96,9 +95,8 @@ def _create_campaign():
         [
             SignatureCampaign(
                 text=text,
-                deadline=DEADLINE,
+                due_on=DEADLINE,
                 message=CHANGES,
-                state=CampaignState.OPEN,
                 opened_at=opened_at,
             )
         ]
@@ -106,29 +104,28 @@ def _create_campaign():
     SignatureCampaign.objects.filter(pk=campaign.pk).update(created_at=opened_at - timedelta(days=3))
     links = []
     signatures = []
-    for rank, line in enumerate(get_campaign_members(campaign)):
-        invented = is_invented(line.membership.organisation)
-        rng = seeded_random(f"charte {line.membership}")
-        if line.recipient:
-            links.append(
-                SigningLink(
-                    membership=line.membership,
-                    campaign=campaign,
-                    person=line.recipient.person,
-                    email=line.recipient.address,
-                    sent_at=opened_at,
-                    expires_on=DEADLINE + timedelta(days=60),
-                )
-            )
+    members = Membership.objects.active().select_related("organisation").with_college()
+    members = members.order_by("college_order", "organisation__search_text", "pk")
+    recipients = get_signing_recipients(membership.organisation for membership in members)
+    for rank, membership in enumerate(members):
+        invented = is_invented(membership.organisation)
+        rng = seeded_random(f"charte {membership}")
+        link = SigningLink(membership=membership, campaign=campaign, asked_on=OPENED_ON)
+        links.append(link)
+        if recipient := recipients.get(membership.organisation_id):
+            link.person = recipient.record
+            link.email = recipient.address
+            link.sent_at = opened_at
         if not invented or rank % 2:
             signatures.append(
                 Signature(
-                    membership=line.membership,
+                    membership=membership,
                     text=text,
                     signed_on=OPENED_ON + timedelta(days=rng.randint(1, 40)),
                     signatory=pick_full_name(rng) if invented else "La direction",
                     capacity="présidence" if invented else "représentation légale",
                 )
             )
+            link.answered_at = local_datetime(signatures[-1].signed_on, 10, 0)
     SigningLink.objects.bulk_create(links)
     Signature.objects.bulk_create(signatures)

@@ -20,7 +20,7 @@ REMARKS = (
 
 def create_confirmation_campaign(secretary):
     """Make the campaign of 2026 and its answers."""
-    campaign = ConfirmationCampaign(year=2026, deadline=DEADLINE, opened_by=secretary)
+    campaign = ConfirmationCampaign(year=2026, due_on=DEADLINE, opened_by=secretary)
     ConfirmationCampaign.objects.bulk_create([campaign])
     ConfirmationCampaign.objects.filter(pk=campaign.pk).update(opened_at=local_datetime(OPENED, 10))
     holders = {
@@ -35,7 +35,8 @@ def create_confirmation_campaign(secretary):
             campaign=campaign,
             organisation=organisation,
             recipient_id=holders.get(organisation.pk),
-            asked_on=OPENED if organisation.pk in holders or organisation.email else None,
+            asked_on=OPENED,
+            sent_at=local_datetime(OPENED, 10) if organisation.pk in holders or organisation.email else None,
         )
         _answer(row, organisation)
         if row.answered_at and is_invented(organisation) and organisation.pk not in waiting:
@@ -47,13 +48,13 @@ def create_confirmation_campaign(secretary):
 
 def _answer(row, organisation):
     rng = seeded_random(f"confirmation {get_seed(organisation)}")
-    if row.asked_on is None:
+    if row.sent_at is None:
         return
     if rng.random() < 0.52:
         row.answered_at = local_datetime(OPENED + timedelta(days=rng.randint(0, 20)), 10)
         row.is_exact = True
     else:
-        row.reminded_on = REMINDED
+        row.sent_at = local_datetime(REMINDED, 10)
 
 
 def _correct(rows):

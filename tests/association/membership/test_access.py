@@ -62,11 +62,11 @@ def test_proposal_panel_is_for_its_author_while_it_waits_and_the_term_lasts():
 def test_confirmation_panel_is_for_the_representatives_until_the_answer_or_the_deadline():
     anne = create_person_with_account()
     hospital = create_representative(anne)
-    running = ConfirmationCampaign.objects.create(year=2031, deadline=days_from_today(0))
+    running = ConfirmationCampaign.objects.create(year=2031, due_on=days_from_today(0))
     running.confirmations.create(organisation=hospital)
     running.confirmations.create(organisation=create_representative(anne), answered_at=factories.now())
     running.confirmations.create(organisation=create_representative(create_person_with_account()))
-    ConfirmationCampaign.objects.create(year=2030, deadline=days_from_today(-1)).confirmations.create(
+    ConfirmationCampaign.objects.create(year=2030, due_on=days_from_today(-1)).confirmations.create(
         organisation=hospital
     )
     (panel,) = espace_menu.pending_confirmation_panels(make_request_as(anne.user))

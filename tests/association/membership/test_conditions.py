@@ -135,7 +135,7 @@ def test_due_is_found_under_its_debtor_and_only_by_its_readers(user, create_staf
 
 
 def test_confirmation_tells_an_answer_from_a_request(user):
-    campaign = ConfirmationCampaign.objects.create(year=today().year, deadline=today())
+    campaign = ConfirmationCampaign.objects.create(year=today().year, due_on=today())
     answered, silent = (create_membership().organisation for _ in range(2))
     campaign.confirmations.create(organisation=answered, answered_at=timezone.now(), is_exact=True)
     campaign.confirmations.create(organisation=silent)

@@ -1,14 +1,18 @@
 """Tests of the yearly confirmation page, opened by a personal link and answered once."""
 
+import re
 from datetime import timedelta
 
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from association.membership.confirmations.request_kinds import ConfirmationLink
 from association.membership.confirmations.services import confirmations
-from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.membership.models import Confirmation
+from cms.mail.models import Message
+from cms.requests import services
+from cms.requests.kinds import get_kind
 from tests import factories
 from tests.association.membership.confirmations.services.test_proposals import make_representative
 from tests.association.membership.rows import create_membership
@@ -62,7 +66,7 @@ def test_one_click_confirms_and_second_answer_is_refused(client, address):
     page = get_html(client.post(address, {"exact": "oui"}, follow=True))
     assert "c’est confirmé" in page
     assert "Tout est exact</button>" not in page
-    assert "déjà répondu" in get_html(client.post(address, {"exact": "oui"}))
+    assert "déjà enregistrée" in get_html(client.post(address, {"exact": "oui"}))
 
 
 def test_correction_and_remarks_are_saved_for_review(client, address, clinic):
@@ -80,7 +84,7 @@ def test_invalid_correction_preserves_input_and_records_no_answer(client, addres
     page = get_html(client.post(address, typed(client, address, postcode="abc", city="Albi")))
     assert 'value="abc"' in page
     assert 'value="Albi"' in page
-    assert Confirmation.objects.unanswered().exists()
+    assert Confirmation.objects.filter(answered_at=None).exists()
 
 
 def test_add_button_shows_contact_form_without_recording_answer(client, address):
@@ -88,16 +92,16 @@ def test_add_button_shows_contact_form_without_recording_answer(client, address)
     data.pop("correct")
     page = client.post(address, data | {"add": ""})
     assert "Contact n°" in get_html(page)
-    assert Confirmation.objects.unanswered().exists()
+    assert Confirmation.objects.filter(answered_at=None).exists()
 
 
 def test_closed_or_invalid_link_reveals_no_data(client, address, clinic):
-    confirmations.close_campaign(campaign=Confirmation.objects.get().campaign)
+    services.close(kind=get_kind(Confirmation), campaign=Confirmation.objects.get().campaign)
     for url in (address, reverse("confirm_organisation", args=["jeton"])):
         for response in (client.get(url), client.post(url, {"exact": "oui"})):
             assert response.status_code == 410
             assert "Clinique" not in get_html(response)
-    assert Confirmation.objects.unanswered().exists()
+    assert Confirmation.objects.filter(answered_at=None).exists()
 
 
 def test_link_works_for_new_holder_but_not_former_holder(client, address, clinic):
@@ -108,7 +112,7 @@ def test_link_works_for_new_holder_but_not_former_holder(client, address, clinic
     for response in (client.get(address), client.post(address, {"exact": "oui"})):
         assert response.status_code == 410
         assert "Clinique" not in get_html(response)
-    assert Confirmation.objects.unanswered().exists()
+    assert Confirmation.objects.filter(answered_at=None).exists()
     assert "c’est confirmé" in get_html(client.post(get_link(newcomer), {"exact": "oui"}, follow=True))
 
 
@@ -121,3 +125,13 @@ def test_contact_point_link_is_revoked_once_representative_exists(client):
     assert client.get(contact_url).status_code == 200
     make_representative(organisation)
     assert client.get(contact_url).status_code == 410
+
+
+def test_other_recipient_confirms_the_record_and_sees_neither_invoices_nor_training(client, clinic):
+    services.change_recipient(request=Confirmation.objects.get(), address="luc@ailleurs.invalid")
+    url = re.search(r"/confirmation/\S+/", Message.objects.get(address="luc@ailleurs.invalid").text)[0]
+    page = client.get(f"{url}?annee")
+    assert "Tout est exact" in page.text
+    assert [page.context[name] for name in ("account", "statement", "order_form")] == [None, None, None]
+    assert client.post(f"{url}?releve").status_code == client.post(url, {"order": ""}).status_code == 403
+    assert "c’est confirmé" in get_html(client.post(url, {"exact": "oui"}, follow=True))

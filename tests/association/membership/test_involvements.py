@@ -105,11 +105,10 @@ def test_signature_is_awaited_until_it_is_given_and_its_scan_is_for_managers(adm
     membership = create_membership()
     clinic = membership.organisation
     charter = create_charter("2")
-    campaign = SignatureCampaign.objects.create(text=charter, deadline=ago(0), state="open")
-    create_link(membership, campaign=campaign, revoked_at=timezone.now())
-    link = create_link(membership, campaign=campaign, expires_on=ago(1))
+    campaign = SignatureCampaign.objects.create(text=charter, due_on=ago(0), opened_at=timezone.now())
+    link = create_link(membership, campaign=campaign, revoked_at=timezone.now())
     assert read_line(clinic, administrator, Line.OPEN) == []
-    link.expires_on = ago(0)
+    link.revoked_at = None
     link.save()
     assert read_line(clinic, administrator, Line.OPEN) == [f"Signature attendue : {charter}"]
     membership.signatures.create(text=charter, signed_on=ago(0), signatory="Léa Roux", scan="a.pdf")
@@ -127,7 +126,7 @@ def test_what_awaits_an_answer_is_open_for_those_who_may_read_it(administrator, 
         ChangeProposal.objects.create(organisation=clinic, state=state, values={"phone": ["", "1"]})
     remarks = {"answered_at": timezone.now(), "remarks": "Nouvelle directrice"}
     for year, days, fields in ((2020, 1, {}), (2021, 1, remarks), (2022, 0, {})):
-        campaign = ConfirmationCampaign.objects.create(year=year, deadline=ago(days))
+        campaign = ConfirmationCampaign.objects.create(year=year, due_on=ago(days))
         campaign.confirmations.create(organisation=clinic, **fields)
     assert read_line(clinic, administrator, Line.OPEN) == [
         "Candidature : à étudier",
@@ -172,7 +171,7 @@ def test_whom_to_call_is_the_holder_of_today_then_the_deputies(administrator, cr
 
 def test_no_confirmation_is_awaited_from_a_member_that_has_left(administrator):
     membership = create_membership()
-    campaign = ConfirmationCampaign.objects.create(year=2022, deadline=ago(-9))
+    campaign = ConfirmationCampaign.objects.create(year=2022, due_on=ago(-9))
     campaign.confirmations.create(organisation=membership.organisation)
     memberships.resign(membership=membership, on=ago(1))
     assert read_line(membership.organisation, administrator, Line.OPEN) == []

@@ -5,8 +5,8 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from association.membership.confirmations.request_kinds import ConfirmationLink
 from association.membership.confirmations.services import confirmations
-from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.membership.dues.services import dues
 from association.membership.joining.services import campaigns
 from association.membership.models import Application, Confirmation, Due, SignatureCampaign
@@ -74,16 +74,16 @@ def test_membership_pages_stay_within_query_budget(backoffice_client, members):
     opens(reverse("due:rates", args=[YEAR]), reverse("due:index"))
 
     confirmation_campaign = confirmations.open_campaign(year=YEAR, deadline=deadline)
-    Confirmation.objects.update(asked_on=today() - timedelta(days=20))
+    Confirmation.objects.update(sent_at=factories.now() - timedelta(days=20))
     confirmation = confirmation_campaign.confirmations.get(organisation=members[0].organisation)
-    token = ConfirmationLink(confirmation, confirmation.recipient).token
+    token = ConfirmationLink(confirmation, confirmation.organisation.representatives.first().person).token
     opens(
         confirmation_campaign.get_backoffice_url(),
-        reverse("confirmationcampaign:relancer", args=[confirmation_campaign.pk]),
+        reverse("requests:remind", args=["confirmation", confirmation_campaign.pk]),
         reverse("confirm_organisation", args=[token]),
     )
 
     text = factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=today())
-    campaign = SignatureCampaign.objects.create(text=text, deadline=deadline)
+    campaign = SignatureCampaign.objects.create(text=text, due_on=deadline)
     campaigns.open_campaign(campaign=campaign, user=None)
     opens(campaign.get_backoffice_url())

@@ -18,7 +18,7 @@ from association.membership.confirmations.rules import hash_proposed_changes
 from association.membership.confirmations.services import confirmations, proposals
 from association.membership.dues.backoffice.dues_actions import ReissueCallView
 from association.membership.dues.services import dues
-from association.membership.joining.services import admissions, signing
+from association.membership.joining.services import admissions, campaigns, signing
 from association.membership.mail_audiences import get_member_addressees
 from association.membership.models import Due
 from association.membership.organisation_page import services
@@ -260,6 +260,21 @@ def test_correspondent_gets_her_own_link_to_the_yearly_confirmation(hospital):
     tokens = [re.search(r"/mon-organisation/(\S+)/", row.text)[1] for row in Message.objects.order_by("pk")]
     readers = [OrganisationLink.load(token).recipient for token in tokens]
     assert readers == [hospital.representatives.get().person, ASSISTANT]
+
+
+def test_page_lists_what_its_reader_owes_for_the_organisation_and_no_link_that_signs(client, hospital):
+    director = hospital.representatives.get().person
+    other = factories.create_member().organisation
+    factories.create_representative(director, other)
+    text = factories.FoundingTextFactory(version="2", adopted_on=today())
+    campaigns.open_campaign(campaign=text.campaigns.create(due_on=today() + timedelta(days=9)), user=None)
+    confirmations.open_campaign(year=today().year, deadline=today() + timedelta(days=30))
+    page = client.get(OrganisationLink(hospital, director).path)
+    [answer] = page.context["owed_answers"]
+    assert (answer.request.membership.organisation, answer.recipient.reader) == (hospital, director)
+    assert "À signer" in page.text and "/adherer/signer/" not in page.text
+    for address in (ASSISTANT, ACCOUNTS):
+        assert client.get(OrganisationLink(hospital, address).path).context["owed_answers"] == []
 
 
 def test_message_alone_reaches_staff_and_is_answered(hospital):

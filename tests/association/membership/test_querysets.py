@@ -72,7 +72,7 @@ def test_college_of_a_member_changes_on_the_day():
     without_college = create_membership()
     moved.college_periods.create(college=former, **build_period(end=0))
     moved.college_periods.create(college=current, **build_period(0))
-    campaign = ConfirmationCampaign.objects.create(year=2030, deadline=days_from_today(9))
+    campaign = ConfirmationCampaign.objects.create(year=2030, due_on=days_from_today(9))
     for row in (moved, without_college):
         campaign.confirmations.create(
             organisation=create_representative(factories.create_person(), row.organisation)
@@ -155,10 +155,8 @@ def test_text_counts_as_signed_once_somebody_signed_it_or_was_asked_to():
     in_campaign = create_text("2")
     in_draft_campaign = create_text("3")
     create_membership().signatures.create(text=signed, signed_on=days_from_today(0))
-    campaign = in_campaign.campaigns.create(
-        deadline=days_from_today(30), state="open", opened_at=noon_in_days(-1)
-    )
-    in_draft_campaign.campaigns.create(deadline=days_from_today(30))
+    campaign = in_campaign.campaigns.create(due_on=days_from_today(30), opened_at=noon_in_days(-1))
+    in_draft_campaign.campaigns.create(due_on=days_from_today(30))
     asked = create_text("1", "network_charter", adopted=-5)
     create_text("2", "network_charter", adopted=-4)
     send_link(-5)
@@ -167,11 +165,10 @@ def test_text_counts_as_signed_once_somebody_signed_it_or_was_asked_to():
 
 
 def test_campaign_runs_until_its_deadline_included_unless_it_is_closed():
-    last_day = ConfirmationCampaign.objects.create(year=2030, deadline=days_from_today(0))
-    elapsed = ConfirmationCampaign.objects.create(year=2031, deadline=days_from_today(-1))
-    ConfirmationCampaign.objects.create(year=2032, deadline=days_from_today(9), closed_at=noon_in_days(-1))
+    last_day = ConfirmationCampaign.objects.create(year=2030, due_on=days_from_today(0))
+    ConfirmationCampaign.objects.create(year=2031, due_on=days_from_today(-1))
+    ConfirmationCampaign.objects.create(year=2032, due_on=days_from_today(9), closed_on=days_from_today(-1))
     assert set(ConfirmationCampaign.objects.running()) == {last_day}
-    assert set(ConfirmationCampaign.objects.running(days_from_today(-1))) == {last_day, elapsed}
 
 
 def test_answer_is_to_review_while_its_proposal_waits_or_its_remarks_are_unsettled():
@@ -184,19 +181,18 @@ def test_answer_is_to_review_while_its_proposal_waits_or_its_remarks_are_unsettl
             **fields,
         )
 
-    campaign = ConfirmationCampaign.objects.create(year=2030, deadline=days_from_today(9))
-    silent = ask(None, "waiting")
+    campaign = ConfirmationCampaign.objects.create(year=2030, due_on=days_from_today(9))
+    ask(None, "waiting")
     exact = ask(-2, is_exact=True)
     to_review = {ask(proposal="waiting"), ask(remarks="Départ")}
     reviewed = {ask(proposal="accepted"), ask(remarks="Départ", settled_at=noon_in_days(0))}
     rows = Confirmation.objects
-    assert set(rows.unanswered()) == {silent}
     assert set(rows.to_review()) == to_review
     assert set(rows.confirmed()) == reviewed | {exact}
     assert set(rows.with_progress().filter(progress=ConfirmationProgress.TO_REVIEW)) == to_review
     assert rows.get_last_confirmed_at(exact.organisation) == noon_in_days(-2)
-    counts = ConfirmationCampaign.objects.with_answer_counts()
-    assert get_annotations(counts, "asked_count", "answered_count", "review_count") == {campaign: (6, 5, 2)}
+    counts = ConfirmationCampaign.objects.with_review_count()
+    assert get_annotations(counts, "review_count") == {campaign: 2}
 
 
 def test_of_two_memberships_that_a_merge_made_overlap_only_the_last_to_end_counts_in_the_past():

@@ -5,16 +5,18 @@ from datetime import timedelta
 import pytest
 from django.test import Client
 from django.urls import reverse
-from django.utils import timezone
 
 from association.membership.joining.services import campaigns
 from association.membership.joining.services.signing import SignatureLink
 from association.membership.models import Membership, SignatureCampaign, SigningLink
 from association.membership.services import memberships
-from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
+from cms.requests import services
+from cms.requests.kinds import get_kind
+from cms.requests.sending import send_due_emails
 from tests import factories
 from tests.association.membership.application_helpers import get_emailed_link
+from tests.clock import advance_clock
 from tests.cms.backoffice.helpers import get_html
 from tests.factories import today
 from tests.shared_fixtures import shared_fixture
@@ -42,7 +44,7 @@ def new_text():
 @shared_fixture
 def campaign(new_text):
     return SignatureCampaign.objects.create(
-        text=new_text, deadline=today() + timedelta(days=30), message="L’article 4 change."
+        text=new_text, due_on=today() + timedelta(days=30), message="L’article 4 change."
     )
 
 
@@ -72,7 +74,7 @@ def test_staff_create_preview_and_open_campaign(backoffice_client, new_text):
     make_represented_member("Alpha", address="alpha@essais.invalid")
     make_represented_member("Muette")
     deadline = today() + timedelta(days=30)
-    data = {"text": new_text.pk, "deadline": f"{deadline:%d/%m/%Y}", "message": "L’article 4 change."}
+    data = {"text": new_text.pk, "due_on": f"{deadline:%d/%m/%Y}", "message": "L’article 4 change."}
     backoffice_client.post(reverse("signaturecampaign:add"), data)
     campaign = SignatureCampaign.objects.get()
     detail = get_html(backoffice_client.get(campaign.get_backoffice_url()))
@@ -88,19 +90,17 @@ def test_staff_create_preview_and_open_campaign(backoffice_client, new_text):
     assert "L’article 4 change." in message.text
 
 
-@pytest.mark.parametrize(("state", "is_refused"), [("draft", True), ("open", True), ("closed", False)])
-def test_second_campaign_for_a_text_waits_until_the_first_is_closed(
-    backoffice_client, campaign, state, is_refused
-):
-    SignatureCampaign.objects.update(state=state)
-    data = {"text": campaign.text_id, "deadline": f"{campaign.deadline:%d/%m/%Y}"}
+@pytest.mark.parametrize("is_refused", [True, False])
+def test_second_campaign_for_a_text_waits_until_the_first_is_closed(backoffice_client, campaign, is_refused):
+    SignatureCampaign.objects.update(closed_on=None if is_refused else today())
+    data = {"text": campaign.text_id, "due_on": f"{campaign.due_on:%d/%m/%Y}"}
     page = backoffice_client.post(reverse("signaturecampaign:add"), data)
     assert (f'<a href="{campaign.get_backoffice_url()}">Ouvrez sa fiche</a>' in page.text) is is_refused
     assert SignatureCampaign.objects.count() == (1 if is_refused else 2)
 
 
 def test_draft_campaign_is_not_its_own_duplicate(backoffice_client, campaign):
-    data = {"text": campaign.text_id, "deadline": f"{campaign.deadline:%d/%m/%Y}", "message": "Corrigé."}
+    data = {"text": campaign.text_id, "due_on": f"{campaign.due_on:%d/%m/%Y}", "message": "Corrigé."}
     backoffice_client.post(reverse("signaturecampaign:edit", args=[campaign.pk]), data)
     assert SignatureCampaign.objects.get().message == "Corrigé."
 
@@ -118,23 +118,20 @@ def test_member_signs_by_link_and_keeps_membership(campaign, members):
         assert (membership.status, membership.active_from) == ("active", since)
 
 
-def test_progress_page_and_export_show_who_has_not_signed(backoffice_client, campaign, members):
+def test_progress_page_shows_who_has_not_signed(backoffice_client, campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
     sign(members[0])
     detail = get_html(backoffice_client.get(campaign.get_backoffice_url()))
-    missing = detail.rsplit("Signatures manquantes", 1)[1]
-    assert "Beta" in missing
-    assert "Muette" in missing
-    assert "Alpha" not in missing
+    assert "1 sur 3" in detail and "Muette" in detail.rsplit("Suivi des réponses", 1)[1]
     assert "33" in detail.split("Ensemble")[1][:400]
 
 
 def test_first_link_stays_valid_after_reminder(campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
     first = get_emailed_link("membership.resignature", "beta@essais.invalid")
-    SigningLink.objects.update(sent_at=timezone.now() - timedelta(days=5))
-    campaigns.remind(campaign=campaign, user=None)
-    for url in (first, get_emailed_link("membership.resignature", "beta@essais.invalid")):
+    advance_clock(timedelta(days=23))
+    send_due_emails()
+    for url in (first, get_emailed_link("requests.reminder", "beta@essais.invalid")):
         assert "Beta" in get_html(Client().get(url))
     assert members[1].signing_links.count() == 1
 
@@ -144,7 +141,6 @@ def test_a_paper_signature_counts_too(campaign, members):
     memberships.sign_text(
         membership=members[1], text=campaign.text, signed_on=today(), signatory="B", capacity="C"
     )
-    assert sum(line.signed for line in campaigns.get_campaign_members(campaign)) == 1
     assert "autre moyen" in get_html(Client().get(get_signing_path(members[1])))
 
 
@@ -152,7 +148,7 @@ def test_closing_campaign_revokes_links_and_keeps_signatures(campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
     beta_url = get_signing_path(members[1])
     sign(members[0])
-    campaigns.close_campaign(campaign=campaign, user=None)
+    services.close(kind=get_kind(SigningLink), campaign=campaign)
     response = Client().get(beta_url)
     assert response.status_code == 404
     assert response["X-Robots-Tag"] == "noindex, noarchive" and "no-store" in response["Cache-Control"], (
@@ -160,16 +156,12 @@ def test_closing_campaign_revokes_links_and_keeps_signatures(campaign, members):
     )
     assert Client().post(beta_url).status_code == 404
     assert members[0].signatures.filter(text=campaign.text).exists()
-    with pytest.raises(BusinessRuleError, match="maintenant « close »"):
-        campaigns.remind(campaign=campaign, user=None)
-    with pytest.raises(BusinessRuleError, match="maintenant « close »"):
-        campaigns.close_campaign(campaign=campaign, user=None)
 
 
 def test_open_campaign_cannot_be_edited(backoffice_client, campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
     later = today() + timedelta(days=90)
-    data = {"text": campaign.text_id, "deadline": f"{later:%d/%m/%Y}", "message": "Autre chose"}
+    data = {"text": campaign.text_id, "due_on": f"{later:%d/%m/%Y}", "message": "Autre chose"}
     page = backoffice_client.post(reverse("signaturecampaign:edit", args=[campaign.pk]), data)
     assert "n’est plus modifiable" in get_html(page)
     campaign.refresh_from_db()

@@ -18,6 +18,9 @@ from association.people.services.emails import add_email
 from association.privacy.services.erasure import erase_person
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
+from cms.requests import services
+from cms.requests.kinds import get_kind
+from cms.requests.sending import get_owed_answers, send_due_emails
 from tests import factories
 from tests.association.membership.application_helpers import get_emailed_link
 from tests.cms.backoffice.helpers import get_html
@@ -60,7 +63,7 @@ def campaign(membership):
     text = factories.FoundingTextFactory(
         kind="network_charter", version="2", adopted_on=today() - timedelta(days=10)
     )
-    campaign = SignatureCampaign.objects.create(text=text, deadline=today() + timedelta(days=30))
+    campaign = SignatureCampaign.objects.create(text=text, due_on=today() + timedelta(days=30))
     campaigns.open_campaign(campaign=campaign, user=None)
     SigningLink.objects.update(sent_at=timezone.now() - LAST_WEEK)
     campaign.refresh_from_db()
@@ -68,7 +71,7 @@ def campaign(membership):
 
 
 def get_link_path(link):
-    return SignatureLink(link).path
+    return SignatureLink(link, sent_to=link.email).path
 
 
 def get_signing_form_data(link):
@@ -90,15 +93,24 @@ def assert_link_signs_nothing(link, sent, membership):
 
 
 def test_next_reminder_sends_new_holder_their_own_link(holder, bruno, membership, campaign):
-    first = membership.signing_links.get()
     representatives.replace(row=holder, person=bruno, on=today())
-    assert campaigns.remind(campaign=campaign, user=None) == 1
-    second = membership.signing_links.get(revoked_at=None)
-    assert second != first
-    assert (second.person, second.email, second.expires_on) == (bruno, BRUNO, first.expires_on)
+    assert services.remind(kind=get_kind(SigningLink), campaign=campaign) == 1
+    send_due_emails()
+    link = membership.signing_links.get(revoked_at=None)
+    assert (link.person, link.email) == (bruno, BRUNO)
     assert "Rappel" not in Message.objects.get(address=BRUNO).subject, "it is the first Bruno reads of it"
     assert Client().get(get_emailed_link("membership.resignature", BRUNO)).status_code == 200
     assert Client().get(get_emailed_link("membership.resignature", ANNE)).status_code == 404
+
+
+def test_new_holder_signs_in_their_own_name_before_any_email(holder, bruno, membership, campaign):
+    link = membership.signing_links.get()
+    data = get_signing_form_data(link)
+    representatives.replace(row=holder, person=bruno, on=today())
+    [answer] = get_owed_answers(bruno)
+    assert "Signature enregistrée" in get_html(Client().post(answer.path, data, follow=True))
+    assert membership.signatures.get(text=campaign.text).online.email == BRUNO
+    assert Client().get(get_link_path(link)).status_code == 404
 
 
 def test_link_to_unverified_email_is_revoked_once_a_trusted_one_is_known(anne, membership, campaign):
@@ -115,7 +127,7 @@ def test_link_to_mistaken_organisation_email_is_revoked(membership, holder):
     organisation.save()
     representatives.end(row=holder, on=today())
     text = factories.FoundingTextFactory(kind="network_charter", version="3", adopted_on=today())
-    campaign = SignatureCampaign.objects.create(text=text, deadline=today() + timedelta(days=30))
+    campaign = SignatureCampaign.objects.create(text=text, due_on=today() + timedelta(days=30))
     campaigns.open_campaign(campaign=campaign, user=None)
     link = membership.signing_links.get()
     data = get_signing_form_data(link)

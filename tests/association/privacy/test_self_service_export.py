@@ -47,7 +47,7 @@ def test_texts_of_namesakes_staff_and_strangers_are_not_disclosed(anne):
     ):
         FormSubmission.objects.create(page=Page.objects.last(), form_data=form_data)
     Confirmation.objects.create(
-        campaign=ConfirmationCampaign.objects.create(year=2027, deadline=factories.today()),
+        campaign=ConfirmationCampaign.objects.create(year=2027, due_on=factories.today()),
         organisation=factories.OrganisationFactory(display_name="Clinique des Essais"),
         recipient=anne,
         remarks="Il est licencié",

@@ -50,11 +50,11 @@ def partnership(rank):
 
 def campaign(rank):
     text = factories.FoundingTextFactory(version=str(rank))
-    SignatureCampaign.objects.create(text=text, deadline=factories.today())
+    SignatureCampaign.objects.create(text=text, due_on=factories.today())
 
 
 def confirmation(rank):
-    yearly_campaign = ConfirmationCampaign.objects.create(year=2000 + rank, deadline=factories.today())
+    yearly_campaign = ConfirmationCampaign.objects.create(year=2000 + rank, due_on=factories.today())
     yearly_campaign.confirmations.create(organisation=factories.create_member().organisation)
 
 

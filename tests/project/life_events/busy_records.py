@@ -156,13 +156,19 @@ def give_membership(cast):
         factories.sign_founding_texts(member)
     text = factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=today())
     campaign = create_row(
-        "membership.SignatureCampaign", text=text, state="open", deadline=days_from_today(30)
+        "membership.SignatureCampaign", text=text, opened_at=factories.now(), due_on=days_from_today(30)
     )
     # She no longer represents the clinic, so the end of her term will not revoke that link.
     for member in (membership, cast.clinic.memberships.get()):
-        members.create_link(member, ADDRESS, person=doctor, campaign=campaign, expires_on=days_from_today(30))
-    campaign = create_row("membership.ConfirmationCampaign", year=today().year, deadline=days_from_today(30))
-    create_row("membership.Confirmation", campaign=campaign, organisation=hospital, recipient=doctor)
+        members.create_link(member, ADDRESS, person=doctor, campaign=campaign)
+    campaign = create_row("membership.ConfirmationCampaign", year=today().year, due_on=days_from_today(30))
+    create_row(
+        "membership.Confirmation",
+        campaign=campaign,
+        organisation=hospital,
+        recipient=doctor,
+        sent_at=factories.now(),
+    )
     create_row("membership.ChangeProposal", organisation=hospital, values={"city": ["Toulouse", "Albi"]})
     members.create_application(organisation=cast.clinic)
     change_college(

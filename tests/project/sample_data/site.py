@@ -337,7 +337,7 @@ def create_membership_procedures():
     )  # fmt: skip
     member = members.Membership.objects.active().first()
     text = factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=factories.today())
-    campaign = members.SignatureCampaign.objects.create(text=text, deadline=date(2035, 1, 1))
+    campaign = members.SignatureCampaign.objects.create(text=text, due_on=date(2035, 1, 1))
     organisations.Organisation.objects.filter(pk=member.organisation_id).update(email="signe@exemple.invalid")
     members.OnlineSignature.objects.create(
         signature=member.signatures.first(), email="canari.signe@exemple.invalid", signed_at=factories.now()
@@ -471,7 +471,7 @@ def create_membership_year():
     due = call_due(due=due, on=date(2026, 1, 5), send=False)
     finance_factories.pay(due.invoice, amount=20, reference=f"{CANARY} virement")
     campaign = members.ConfirmationCampaign.objects.create(
-        year=2026, deadline=factories.today() + timedelta(days=30)
+        year=2026, due_on=factories.today() + timedelta(days=30)
     )
     members.Confirmation.objects.create(
         campaign=campaign, organisation=member.organisation, asked_on=date(2026, 1, 5),

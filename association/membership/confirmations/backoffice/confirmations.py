@@ -1,12 +1,12 @@
 """Back-office views for the yearly confirmation: the campaigns, their progress, and each answer."""
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from decimal import ROUND_DOWN
+from typing import Any
 
 import django_filters
 from django import forms
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.html import format_html
@@ -23,10 +23,13 @@ from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, Tone, link_
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import format_count, format_percent
+from cms.requests.backoffice.section import RequestsSection
+from cms.requests.kinds import get_kind
+from cms.requests.models import Status
 
 
 class OpenCampaignForm(forms.Form):
@@ -37,140 +40,69 @@ class OpenCampaignForm(forms.Form):
     )
 
 
-@dataclass(frozen=True)
-class RecipientPreview:
-    """[Organisation name, e-mail address] rows, and the number of organisations that have an address."""
-
-    rows: list[list[str]]
-    email_count: int
-
-
-def build_recipient_preview(organisations: Sequence[Organisation]) -> RecipientPreview:
-    """Return who would be written to. Organisations without an address come first."""
-    reachable = get_organisation_recipients(organisation.pk for organisation in organisations)
-    with_address = []
-    without_address = []
-    for organisation in organisations:
-        recipient = reachable.get(organisation.pk)
-        if recipient and recipient.address:
-            with_address.append([str(organisation), recipient.address])
-        else:
-            without_address.append([str(organisation), "sans adresse : ne recevra rien"])
-    return RecipientPreview(without_address + with_address, len(reachable))
-
-
-class RecipientPreviewMixin:
-    """A mixin for action views that list the recipients before sending any e-mail."""
-
-    template_name = "association/membership/backoffice/dues_action.html"
-    reject_stale_preview = True
-
-    def get_organisations_to_email(self) -> Iterable[Organisation]:
-        return []
-
-    def get_context_data(self, **kwargs):
-        return super().get_context_data(**kwargs) | {
-            "headings": ("Adhérent", "Destinataire"),
-            "rows": self.preview.rows,
-        }
-
-    @cached_property
-    def preview(self) -> RecipientPreview:
-        return build_recipient_preview(list(self.get_organisations_to_email()))
-
-
-class OpenCampaignView(RecipientPreviewMixin, ActionView):
+class OpenCampaignView(ActionView):
     model = ConfirmationCampaign
     label = "Ouvrir la confirmation annuelle"
     permission_required = "add"
     form_class = OpenCampaignForm
+    template_name = "association/membership/backoffice/dues_action.html"
+    reject_stale_preview = True
+    success_message = "la confirmation est ouverte."
 
-    def get_organisations_to_email(self):
-        return services.get_member_organisations()
+    @cached_property
+    def addresses(self) -> dict[Organisation, str]:
+        """The address of each member, or "". Those that have none come first."""
+        members = list(services.get_member_organisations())
+        recipients = get_organisation_recipients(member.pk for member in members)
+        members.sort(key=lambda member: member.pk in recipients)
+        return {
+            member: recipients[member.pk].address if member.pk in recipients else "" for member in members
+        }
+
+    def get_context_data(self, **kwargs):
+        rows = [
+            [str(member), address or "sans adresse : ne recevra rien"]
+            for member, address in self.addresses.items()
+        ]
+        return super().get_context_data(**kwargs) | {"headings": ("Adhérent", "Destinataire"), "rows": rows}
 
     def get_consequences(self):
-        rows = self.preview.rows
-        number = self.preview.email_count
+        number = len([address for address in self.addresses.values() if address])
         return [
             (
-                f"{format_count(len(rows), 'adhérent')} à interroger. {format_count(number, 'e-mail')} à "
-                "envoyer, avec un lien personnel utilisable sans compte."
+                f"{format_count(len(self.addresses), 'adhérent')} à interroger. "
+                f"{format_count(number, 'e-mail')} à envoyer, avec un lien personnel utilisable sans compte."
             ),
             "Chaque adhérent confirme ses informations ou propose des corrections, que vous validez.",
+            "Sans réponse, une relance est envoyée deux semaines, puis trois jours avant la date limite.",
         ]
 
     def perform(self, data):
-        campaign = services.open_campaign(user=self.request.user, **data)
-        sent = campaign.confirmations.exclude(asked_on=None).count()
-        self.success_message = f"la confirmation est ouverte, {format_count(sent, 'adhérent interrogé')}."
-        return campaign
+        return services.open_campaign(user=self.request.user, **data)
 
 
-class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
-    slug = "relancer"
-    label = "Relancer les adhérents sans réponse"
-    icon = "mail"
-    service = staticmethod(services.send_confirmation_reminders)
-    guard = staticmethod(services.check_accepts_answers)
-    service_argument = "campaign"
-    permission_required = "manage"
-    success_message = "les rappels sont enregistrés."
-    is_primary = True
-
-    def get_organisations_to_email(self):
-        return [
-            confirmation.organisation for confirmation in services.get_confirmations_to_remind(self.object)
-        ]
-
-    def get_consequences(self):
-        return [
-            f"{format_count(self.preview.email_count, 'rappel')} par e-mail, avec un lien personnel.",
-            f"Une organisation est relancée au plus une fois tous les {services.REMINDER_DAYS} jours.",
-        ]
-
-
-class CloseCampaignView(TransitionView):
-    slug = "clore"
-    label = "Clôturer"
-    icon = "lock"
-    service = staticmethod(services.close_campaign)
-    guard = staticmethod(services.check_not_closed)
-    service_argument = "campaign"
-    permission_required = "manage"
-    is_destructive = True
-    success_message = "la confirmation est close."
-    consequences = [
-        "Les liens de réponse sont désactivés immédiatement et définitivement.",
-        "Les réponses sont conservées. Vous pourrez encore examiner les corrections proposées.",
-    ]
+def get_answers() -> QuerySet[Confirmation]:
+    """Return the confirmations with their progress and college, except those that are no longer expected."""
+    confirmations: Any = get_kind(Confirmation).get_requests().exclude(request_status=Status.WITHDRAWN)
+    return confirmations.with_college()
 
 
 class CampaignInspectView(RecordInspectView):
     def get_summary(self):
-        campaign = self.object
-        state = "Ouverte" if campaign.accepts_answers() else "Close"
-        return f"{state}, jusqu’au {campaign.deadline:%d/%m/%Y}"
-
-    def get_notices(self):
-        count = self.object.confirmations.filter(asked_on=None, answered_at=None).count()
-        if not count:
-            return []
-        pronoun = "ne lui" if count == 1 else "ne leur"
-        return [
-            Notice(f"{format_count(count, 'adhérent')} sans adresse e-mail : rien {pronoun} a été envoyé.")
-        ]
+        is_running = ConfirmationCampaign.objects.running().contains(self.object)
+        state = "Ouverte" if is_running else "Close"
+        return f"{state}, jusqu’au {self.object.due_on:%d/%m/%Y}"
 
     def get_sections(self):
         return [
             self.progress_section(),
-            self.build_fields_section(
-                "Campagne", ["year", "deadline", "opened_at", "opened_by", "closed_at", "closed_by"]
-            ),
+            RequestsSection(get_kind(Confirmation), self.object, self.request.user, tab=SUMMARY_TAB),
+            self.build_fields_section("Campagne", ["year", "opened_at", "opened_by"]),
         ]
 
     def progress_section(self) -> TableSection:
         """Return the table of answer counts by college, in which each college links to its answers."""
-        answers = self.object.confirmations.with_progress().with_college()
+        answers = get_answers().filter(campaign=self.object)
         counts: dict[int | None, Counter[str]] = {}
         colleges = {}
         for college, name, status in answers.order_by("pk").values_list(
@@ -190,7 +122,7 @@ class CampaignInspectView(RecordInspectView):
         if rows:
             rows.append([format_answers_link(self.object, None, "Total"), *get_progress_cells(total)])
         headings = ["Collège", "Interrogés", *ConfirmationProgress.labels, "Ont répondu"]
-        return TableSection("Avancement", headings, rows, "Aucun adhérent.")
+        return TableSection("Avancement", headings, rows, "Aucun adhérent.", tab=SUMMARY_TAB)
 
 
 def get_progress_cells(counts: Counter[str]) -> list[int | str]:
@@ -215,13 +147,12 @@ class CampaignViewSet(RecordViewSet):
     add_label = "Ouvrir la confirmation annuelle"
     add_view_class = OpenCampaignView
     inspect_view_class = CampaignInspectView
-    transitions = (SendConfirmationRemindersView, CloseCampaignView)
     ordering = ("-year",)
     form_fields = []
     list_display = [
         "__str__",
         AbsoluteDateColumn("opened_at", label="Ouverte le", sort_key="opened_at", classname="bo-wide"),
-        AbsoluteDateColumn("deadline", label="Jusqu’au", sort_key="deadline"),
+        AbsoluteDateColumn("due_on", label="Jusqu’au", sort_key="due_on"),
         NumberColumn("asked_count", label="Interrogés"),
         NumberColumn("answered_count", label="Ont répondu"),
         NumberColumn("review_count", label="À examiner"),
@@ -229,15 +160,15 @@ class CampaignViewSet(RecordViewSet):
     export = [
         ("Année", "year"),
         ("Ouverte le", "opened_at"),
-        ("Échéance", "deadline"),
-        ("Close le", "closed_at"),
+        ("Échéance", "due_on"),
+        ("Close le", "closed_on"),
         ("Interrogés", "asked_count"),
         ("Ont répondu", "answered_count"),
         ("À examiner", "review_count"),
     ]
 
     def get_queryset(self, request):
-        return ConfirmationCampaign.objects.with_answer_counts()
+        return get_kind(Confirmation).add_counts(ConfirmationCampaign.objects.with_review_count())
 
 
 class SettleRemarksForm(forms.Form):
@@ -280,12 +211,13 @@ class ConfirmationInspectView(RecordInspectView):
     def get_sections(self):
         return [
             self.build_fields_section(
-                "Demande", ["organisation", "campaign", "recipient", "asked_on", "reminded_on"]
+                "Demande", ["organisation", "campaign", "recipient", "address", "asked_on", "sent_at"]
             ),
             self.build_fields_section(
                 "Réponse",
                 [
                     ("Date de réponse", "answered_at"),
+                    "noted_by",
                     ("Réponse", format_progress),
                     ("Corrections", format_proposal_link),
                     "remarks",
@@ -360,7 +292,7 @@ class ConfirmationViewSet(RecordViewSet):
         ("Année", "campaign.year"),
         ("Collège", "college_name"),
         ("Demandée le", "asked_on"),
-        ("Dernière relance", "reminded_on"),
+        ("Dernier e-mail", "sent_on"),
         ("Date de réponse", "answered_at"),
         ("Réponse", format_progress),
         ("Changements de personnes", "remarks"),
@@ -368,8 +300,7 @@ class ConfirmationViewSet(RecordViewSet):
     ]
 
     def get_queryset(self, request):
-        related = ("organisation", "campaign", "proposal", "recipient")
-        return Confirmation.objects.with_progress().with_college().select_related(*related)
+        return get_answers().select_related("proposal", "recipient")
 
 
 confirmation_campaign_viewset = CampaignViewSet()

@@ -37,6 +37,7 @@ from association.people.recipients import Recipient
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_list
+from cms.core.locks import lock_record
 from cms.mail.services import queue_email
 
 if TYPE_CHECKING:
@@ -64,7 +65,7 @@ def propose(
         BusinessRuleError: The user does not represent the organisation today, a value is invalid, nothing
             changes, or another proposal is pending.
     """
-    organisation = _lock_organisation(organisation.pk)
+    organisation = lock_record(organisation)
     _check_is_representative(organisation, user)
     if organisation.proposals.waiting().exists():
         raise BusinessRuleError(
@@ -102,7 +103,7 @@ def propose_by_link(
         BusinessRuleError: A value is invalid, or a signed-in representative's proposal is pending, which a
             link may not alter.
     """
-    organisation = _lock_organisation(organisation.pk)
+    organisation = lock_record(organisation)
     comment = comment.strip()
     try:
         changes = _diff_with_organisation(organisation, values)
@@ -127,7 +128,7 @@ def propose_by_link(
 @transaction.atomic
 def add_message(*, organisation: Organisation, text: str) -> None:
     """Leave staff a message about an organisation, in its pending proposal or in a new one without values."""
-    organisation = _lock_organisation(organisation.pk)
+    organisation = lock_record(organisation)
     waiting = organisation.proposals.waiting().first()
     proposal = waiting or ChangeProposal(organisation=organisation)
     if text not in proposal.comment:
@@ -368,14 +369,10 @@ def _send_decision_email(proposal: ChangeProposal, recipient: Recipient) -> None
     )
 
 
-def _lock_organisation(pk: int) -> Organisation:
-    return Organisation.objects.select_for_update(of=("self",)).get(pk=pk)
-
-
 def _lock_pending_proposal(proposal: ChangeProposal) -> ChangeProposal:
     """Lock the organisation, then lock and reload the proposal. Raise BusinessRuleError if not pending."""
-    organisation = _lock_organisation(proposal.organisation_id)
-    proposal = ChangeProposal.objects.select_for_update(of=("self",)).get(pk=proposal.pk)
+    organisation = lock_record(proposal.organisation)
+    proposal = lock_record(proposal)
     check_pending(proposal)
     proposal.organisation = organisation
     return proposal

@@ -1,7 +1,6 @@
 """The dashboard panels of online applications and of signature campaigns."""
 
 from association.membership.backoffice.dashboard import build_list_panel
-from association.membership.joining.rules.campaigns import CampaignState
 from association.membership.models import Application, SignatureCampaign
 from cms.backoffice import dashboard
 from cms.core.dated import today as this_day
@@ -17,8 +16,8 @@ def pending_applications_panel(user):
 
 @dashboard.register(permission="membership.change_signaturecampaign")
 def overdue_campaigns_panel(user):
-    late = SignatureCampaign.objects.filter(state=CampaignState.OPEN, deadline__lt=this_day())
-    late = late.select_related("text").order_by("deadline", "pk")
+    late = SignatureCampaign.objects.filter(opened_at__isnull=False, closed_on=None, due_on__lt=this_day())
+    late = late.select_related("text").order_by("due_on", "pk")
     return build_list_panel("Campagnes de signature à clôturer", late, "signaturecampaign:index")
 
 

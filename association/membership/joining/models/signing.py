@@ -7,17 +7,15 @@ from django.urls import reverse
 
 from association.membership.joining.models.texts import FoundingText, Signature
 from association.membership.joining.querysets import OnlineSignatureQuerySet
-from association.membership.joining.rules.campaigns import CampaignState
 from association.membership.models.memberships import Membership
 from association.people.models import Person
 from cms.core.account_field import account_field
 from cms.core.french import elide
+from cms.requests.models import Campaign, Request
 
 
-class SignatureCampaign(models.Model):
+class SignatureCampaign(Campaign):
     """A request to every member to sign a new version of a founding text before a deadline."""
-
-    State = CampaignState
 
     text = models.ForeignKey(
         FoundingText,
@@ -25,18 +23,14 @@ class SignatureCampaign(models.Model):
         related_name="campaigns",
         verbose_name="texte à signer",
     )
-    deadline = models.DateField("à signer avant le")
     message = models.TextField(
         "mot d’accompagnement",
         blank=True,
         help_text="Présentez les changements de cette version. Ce texte figure dans l’e-mail.",
     )
-    state = models.CharField(
-        "statut", max_length=6, choices=CampaignState, default=CampaignState.DRAFT, editable=False
-    )
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
+    #: It is a draft until then.
     opened_at = models.DateTimeField("ouverte le", null=True, editable=False)
-    closed_at = models.DateTimeField("close le", null=True, editable=False)
 
     class Meta:
         verbose_name = "campagne de signature"
@@ -46,7 +40,7 @@ class SignatureCampaign(models.Model):
         constraints = [
             models.UniqueConstraint(
                 fields=["text"],
-                condition=~Q(state="closed"),
+                condition=Q(closed_on=None),
                 name="signature_campaign_one_running_per_text",
                 violation_error_message="Une campagne est déjà en cours pour cette version.",
             )
@@ -55,14 +49,25 @@ class SignatureCampaign(models.Model):
     def __str__(self) -> str:
         return f"Signature : {self.text}"
 
+    @property
+    def is_draft(self) -> bool:
+        return not (self.opened_at or self.closed_on)
+
+    @property
+    def status(self) -> str:
+        if self.is_draft:
+            return "En préparation"
+        return "Close" if self.closed_on else "Ouverte"
+
     def get_backoffice_url(self) -> str:
         return reverse("signaturecampaign:inspect", args=[self.pk])
 
 
-class SigningLink(models.Model):
-    """A link, sent to one e-mail address, that lets its recipient sign on behalf of a member.
+class SigningLink(Request):
+    """The request that a member sign: the text of a campaign or, without one, those of its admission.
 
-    The token is derived from the row's primary key, and stops working once `revoked_at` is set.
+    `person` and `email` name who was sent the link, which `revoked_at` ends. In a campaign the request
+    outlasts that link, and whoever represents the member today can sign.
     """
 
     membership = models.ForeignKey(
@@ -80,22 +85,19 @@ class SigningLink(models.Model):
         Person, models.SET_NULL, null=True, related_name="signing_links", verbose_name="destinataire"
     )
     email = models.EmailField("adresse")
-    sent_at = models.DateTimeField("envoyé le")
-    #: The number of e-mails sent with this link, including the first one.
-    email_count = models.PositiveSmallIntegerField("e-mails envoyés", default=1)
-    expires_on = models.DateField("valable jusqu’au")
+    #: Only for an admission. A campaign's links follow its deadline.
+    expires_on = models.DateField("valable jusqu’au", null=True)
     revoked_at = models.DateTimeField("annulé le", null=True, blank=True)
     created_at = models.DateTimeField("créé le", auto_now_add=True)
 
     class Meta:
         verbose_name = "lien de signature"
         verbose_name_plural = "liens de signature"
-        ordering = ["-sent_at", "-id"]
+        ordering = ["-id"]
         default_permissions = ()
         constraints = [
             models.UniqueConstraint(
                 fields=["membership", "campaign"],
-                condition=Q(revoked_at__isnull=True, campaign__isnull=False),
                 name="signing_link_one_per_member_and_campaign",
             ),
             models.UniqueConstraint(

@@ -23,8 +23,11 @@ class SignFoundingDocumentView(PersonalLinkMixin, JoiningPage):
         In the second case the page shows only the proof of signature.
         """
         link = super().load_link(token)
+        if link is None:
+            return None
+        signing.name_signer(link.target, link.signer)
         # A POST by a former representative is refused with its reason by signing.sign_online().
-        if link is None or self.request.method == "POST":
+        if self.request.method == "POST":
             return link
         if not signing.get_texts_to_sign(link.target) or signing.is_recipient_still_authorised(link.target):
             return link

@@ -19,6 +19,7 @@ from association.membership.models import Due, Membership, MembershipEvent
 from association.membership.rules.lifecycle import EventKind, Status
 from association.membership.services import memberships
 from association.people.organisation_links import send_copies
+from association.people.recipients import Recipient
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.locks import lock_record
@@ -43,7 +44,7 @@ class WelcomeEmail:
     """The e-mail that a new or reinstated member can be sent, with its French name."""
 
     label: str
-    recipient: signing.SigningRecipient
+    recipient: Recipient
 
 
 @transaction.atomic
@@ -171,7 +172,7 @@ def _send_welcome(membership: Membership) -> None:
         to=recipient.address,
         template=template,
         context=context,
-        recipient=recipient.person or membership.organisation,
+        recipient=recipient.record or membership.organisation,
         key=_get_welcome_key(arrival),
     )
     send_copies(

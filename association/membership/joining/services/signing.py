@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import replace
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, Self
 
 from django.core.files.base import ContentFile
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from association.membership.document_kinds import SIGNATURE_PROOF
@@ -26,12 +27,13 @@ from association.membership.rules.lifecycle import Status
 from association.membership.services.memberships import has_come_to_end, sign_text
 from association.people.models import Person, PersonEmail, User
 from association.people.organisation_links import send_copies
+from association.people.recipients import Recipient
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
-from cms.core.locks import lock_record
+from cms.core.locks import lock_record, lock_record_or_none
 from cms.documents.services import store_document
-from cms.links.tokens import PersonalLink
 from cms.mail.services import queue_email
+from cms.requests.kinds import RequestLink, get_kind
 
 if TYPE_CHECKING:
     from django.core.files import File
@@ -39,24 +41,14 @@ if TYPE_CHECKING:
     from association.organisations.models import Organisation
 
 
-#: The lifetime of a link sent after an admission. A campaign's link lasts until its deadline plus a grace
-#: period.
+#: The lifetime of a link sent after an admission.
 SIGNING_LINK_LIFETIME = timedelta(days=90)
 SIGNATURE_STATEMENT = (
     "J’ai lu ce texte, je suis habilité à engager l’organisation, et je le signe en son nom : {text}."
 )
 
 
-@dataclass(frozen=True)
-class SigningRecipient:
-    """The e-mail address and name used for an organisation, with the person they belong to, if any."""
-
-    address: str
-    name: str
-    person: Person | None = None
-
-
-def get_signing_recipients(organisations: Iterable[Organisation]) -> dict[int, SigningRecipient]:
+def get_signing_recipients(organisations: Iterable[Organisation]) -> dict[int, Recipient]:
     """Return the recipient of each organisation that has one, by primary key.
 
     The holder is preferred, then a deputy, then the organisation's own e-mail address. The number of queries
@@ -64,7 +56,7 @@ def get_signing_recipients(organisations: Iterable[Organisation]) -> dict[int, S
     """
     organisations = list(organisations)
     by_organisation = {
-        organisation.pk: SigningRecipient(organisation.email, str(organisation))
+        organisation.pk: Recipient(organisation.email, str(organisation), None)
         for organisation in organisations
         if organisation.email
     }
@@ -77,13 +69,11 @@ def get_signing_recipients(organisations: Iterable[Organisation]) -> dict[int, S
     # The holder is sorted last, so that it overwrites the deputies.
     for row in sorted(rows, key=lambda row: (row.kind == Representative.Kind.HOLDER, -row.pk)):
         if address := row.person.preferred_email:
-            by_organisation[row.organisation_id] = SigningRecipient(
-                address, row.person.formal_name, row.person
-            )
+            by_organisation[row.organisation_id] = Recipient(address, row.person.formal_name, row.person)
     return by_organisation
 
 
-def get_signing_recipient(membership: Membership) -> SigningRecipient | None:
+def get_signing_recipient(membership: Membership) -> Recipient | None:
     """Return the recipient of a member's signing link, or None.
 
     It is a representative, else the contact of the confirmed application, else the organisation itself.
@@ -91,15 +81,13 @@ def get_signing_recipient(membership: Membership) -> SigningRecipient | None:
     return choose_signing_recipient(membership, get_signing_recipients([membership.organisation]))
 
 
-def choose_signing_recipient(
-    membership: Membership, recipients: Mapping[int, SigningRecipient]
-) -> SigningRecipient | None:
+def choose_signing_recipient(membership: Membership, recipients: Mapping[int, Recipient]) -> Recipient | None:
     """Do the same for one of many memberships, given the result of `get_signing_recipients()`."""
     recipient = recipients.get(membership.organisation_id)
     application = getattr(membership, "application", None)
-    is_representative = recipient is not None and recipient.person is not None
+    is_representative = recipient is not None and recipient.record is not None
     if not is_representative and application and application.confirmed_at and application.has_contact:
-        return SigningRecipient(application.contact_email, application.contact_name)
+        return Recipient(application.contact_email, application.contact_name, None)
     return recipient
 
 
@@ -129,20 +117,70 @@ def get_unsigned_texts(membership: Membership) -> list[FoundingText]:
     return [text for text in get_required_texts() if text.kind not in signed_kinds]
 
 
-class SignatureLink(PersonalLink):
-    """The link by which a member signs the founding texts. Its row is kept as evidence of the signature."""
+class SignatureLink(RequestLink[SigningLink]):
+    """The link by which a member signs the founding texts. Its row is kept as evidence of the signature.
 
+    Attributes:
+        signer: In a loaded link, the person or the mailbox that it was made for, with that address.
+    """
+
+    model = SigningLink
     purpose = "membership.signing"
     url_name = "sign_texts"
-    target: SigningLink
+    max_age = None
+    signer: Recipient
 
     @classmethod
     def get_queryset(cls) -> QuerySet[SigningLink]:
-        requests = SigningLink.objects.filter(revoked_at=None, expires_on__gte=timezone.localdate())
+        kind = get_kind(SigningLink)
+        of_admission = Q(campaign=None, expires_on__gte=timezone.localdate())
+        is_member = Exists(Membership.objects.active().filter(pk=OuterRef("membership")))
+        of_campaign = kind.get_open_filter() & (Q(is_member) | Q(answered_at__isnull=False))
+        requests = SigningLink.objects.filter(of_admission | of_campaign, withdrawn_on=None)
         return requests.select_related("membership__organisation", "campaign__text__document", "person")
 
     def get_recipient(self) -> Person | None:
         return self.target.person
+
+    @cached_property
+    def signers(self) -> list[Recipient]:
+        return get_signers(self.target)
+
+    def get_allowed_recipients(self) -> Iterator[Person | str | None]:
+        yield from (signer.reader for signer in self.signers)
+        if self.target.person is None:
+            yield None  # It stands for the mailbox that the row names.
+
+    @classmethod
+    def load_payload(cls, payload: list[Any]) -> Self | None:
+        """Also end a link whose address is neither that of its row nor the one that is written to today."""
+        link = super().load_payload(payload)
+        if link is None:
+            return None
+        email_hash = payload[3]
+        for signer in link.signers:
+            is_same_address = not email_hash or email_hash in link._hash(signer.address)
+            if is_same_address and signer.reader == (link.recipient or link.target.email.lower()):
+                link.signer = signer
+                return link
+        return None
+
+
+def get_signers(link: SigningLink) -> list[Recipient]:
+    """Return who was sent a link, unless it is revoked, and who a campaign writes to today."""
+    signers = []
+    if link.email and not link.revoked_at:
+        signers.append(Recipient(link.email, "", link.person))
+    if link.campaign_id and not link.answered_at:
+        signers += get_signing_recipients([link.membership.organisation]).values()
+    return signers
+
+
+def name_signer(link: SigningLink, signer: Recipient) -> None:
+    """Make a row name the person or the mailbox that holds its link, without saving it."""
+    link.person = signer.record if isinstance(signer.record, Person) else None
+    link.email = signer.address
+    link.revoked_at = None
 
 
 def _can_still_use_email(person: Person, email: str) -> bool:
@@ -187,29 +225,13 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
     recipient = check_can_send_link(membership)
     now = timezone.now()
     membership.signing_links.filter(campaign=None, revoked_at=None).update(revoked_at=now)
-    link = SigningLink.objects.create(
-        membership=membership,
-        person=recipient.person,
-        email=recipient.address,
-        sent_at=now,
-        expires_on=timezone.localdate() + SIGNING_LINK_LIFETIME,
-    )
+    link = SigningLink(membership=membership, expires_on=timezone.localdate() + SIGNING_LINK_LIFETIME)
+    email_link(link, recipient)
     audit.record(membership, "membership.send_signing_link", user=user, data={"link": link.pk})
-    email_admission_link(link, recipient)
     return link
 
 
-def email_admission_link(link: SigningLink, recipient: SigningRecipient) -> None:
-    send_link_email(
-        link,
-        recipient,
-        "membership.signing_link",
-        "association/membership/joining/emails/signing_link.html",
-        texts=get_unsigned_texts(link.membership),
-    )
-
-
-def check_can_send_link(membership: Membership) -> SigningRecipient:
+def check_can_send_link(membership: Membership) -> Recipient:
     """Return the recipient of a signing link, or raise BusinessRuleError if none can be sent."""
     check_awaiting_signatures(membership)
     if not get_unsigned_texts(membership):
@@ -234,18 +256,27 @@ def check_awaiting_signatures(membership: Membership) -> None:
         )
 
 
-def send_link_email(
-    link: SigningLink, recipient: SigningRecipient, kind: str, template: str, **context: object
-) -> None:
-    """Queue the e-mail that contains a link, in the transaction that created or renewed the link."""
-    context |= {"link": link, "membership": link.membership, "name": recipient.name}
+def email_link(link: SigningLink, recipient: Recipient) -> None:
+    """Save a link in the name of its recipient, and e-mail it. Correspondents get a copy without it."""
+    if link.email and link.person is None:
+        SignatureLink.revoke(link)  # The token of a mailbox may not name it.
+    name_signer(link, recipient)
+    link.sent_at = timezone.now()
+    link.save(update_fields=["person", "email", "revoked_at", "sent_at"] if link.pk else None)
+    context: dict[str, object] = {"link": link, "membership": link.membership, "name": recipient.name}
+    if link.campaign:
+        name = "resignature"
+        context["campaign"] = link.campaign
+    else:
+        name = "signing_link"
+        context["texts"] = get_unsigned_texts(link.membership)
+    template = f"association/membership/joining/emails/{name}.html"
     message = queue_email(
-        kind=kind,
+        kind=f"membership.{name}",
         to=recipient.address,
         template=template,
-        context=context | {"token": SignatureLink(link).token},
-        recipient=recipient.person,
-        key=f"{kind}:{link.pk}:{link.email_count}",
+        context=context | {"token": SignatureLink(link, recipient.reader).token},
+        recipient=recipient.record,
     )
     send_copies(
         message,
@@ -253,35 +284,6 @@ def send_link_email(
         template=template,
         context=context | {"token": ""},
         addressee=recipient.name,
-    )
-
-
-@transaction.atomic
-def renew_link(*, link: SigningLink, recipient: SigningRecipient) -> SigningLink:
-    """Count one more e-mail for a link, and return the link to send.
-
-    If the person or the e-mail address has changed, the link is revoked and a new one is returned, so that
-    the previous recipient can no longer sign.
-    """
-    link = SigningLink.objects.select_for_update(of=("self",)).get(pk=link.pk)
-    now = timezone.now()
-    person_id = recipient.person.pk if recipient.person else None
-    is_same_recipient = link.email == recipient.address and link.person_id == person_id
-    if link.revoked_at is None and is_same_recipient:
-        link.email_count = link.email_count + 1
-        link.sent_at = now
-        link.save(update_fields=["email_count", "sent_at"])
-        return link
-    if link.revoked_at is None:
-        link.revoked_at = now
-        link.save(update_fields=["revoked_at"])
-    return SigningLink.objects.create(
-        membership_id=link.membership_id,
-        campaign_id=link.campaign_id,
-        person=recipient.person,
-        email=recipient.address,
-        sent_at=now,
-        expires_on=link.expires_on,
     )
 
 
@@ -298,6 +300,7 @@ def sign_online(
     """Sign texts through a signing link, and return the signatures.
 
     Args:
+        link: The row, which names who holds the link. See `name_signer()`.
         texts: The texts that the page displayed, so that nothing is signed without having been shown.
         scan: A signed copy, which is stored with each signature.
         user: The signed-in account, if any.
@@ -306,11 +309,14 @@ def sign_online(
         BusinessRuleError: The link is no longer valid, everything is already signed, the recipient no longer
             represents the member, the texts to sign have changed, or sign_text() rejects a signature.
     """
-    membership = Membership.objects.select_for_update(of=("self",)).get(pk=link.membership_id)
-    current_link = SignatureLink.get_target(link.pk)
-    if current_link is None:
+    membership = lock_record(link.membership)
+    signer = Recipient(link.email, "", link.person)
+    current_link = lock_record_or_none(link, SignatureLink.get_queryset())
+    signers = get_signers(current_link) if current_link else []
+    if current_link is None or not any(replace(signer, name=other.name) == other for other in signers):
         raise BusinessRuleError("Ce lien n’est plus valable : demandez-en un autre au réseau.")
     link = current_link
+    name_signer(link, signer)
     texts_due = get_texts_to_sign(link)
     if not texts_due:
         raise BusinessRuleError("Ces textes sont déjà signés. Vous n’avez plus rien à faire.")
@@ -321,6 +327,7 @@ def sign_online(
         )
     if {text.pk for text in texts_due} != {text.pk for text in texts}:
         raise BusinessRuleError("Un texte a été modifié entre-temps : relisez-le avant de signer.")
+    link.save(update_fields=["person", "email", "revoked_at"])
     now = timezone.now()
     signatures = []
     # The upload is read once, because saving a large file moves it and each signature needs its own copy.

@@ -161,7 +161,7 @@ def chase_members(drill: Drill) -> None:
     secretary = _get_secretary(drill)
     # A random action may have opened a campaign, and a year has only one.
     for running in ConfirmationCampaign.objects.running():
-        secretary.submit(url("confirmationcampaign:clore", running))
+        secretary.submit(url("requests:close", "confirmation", running))
     year = drill.today.year
     while ConfirmationCampaign.objects.filter(year=year).exists():
         year += 1
@@ -175,7 +175,7 @@ def chase_members(drill: Drill) -> None:
     text = {"kind": "Règlement intérieur", "version": drill.values.code(), "adopted_on": drill.today}
     secretary.submit(url("foundingtext:add"), text)
     secretary.submit(
-        url("signaturecampaign:add"), {"text": FoundingText.objects.latest("pk"), "deadline": deadline}
+        url("signaturecampaign:add"), {"text": FoundingText.objects.latest("pk"), "due_on": deadline}
     )
     signing = SignatureCampaign.objects.latest("pk")
     secretary.submit(url("signaturecampaign:ouvrir", signing))

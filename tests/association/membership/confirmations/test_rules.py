@@ -1,12 +1,9 @@
 """Tests of the rules for accepting a proposal field by field."""
 
-from datetime import date
-
 from hypothesis import given
 from hypothesis import strategies as st
 
 from association.membership.confirmations.rules import (
-    accepts_answers,
     build_proposed_changes,
     diff_values,
     get_changes_to_apply,
@@ -52,9 +49,3 @@ def test_hash_changes_only_when_a_proposed_field_changes(then, wanted, now, late
 @given(FIELD_VALUES)
 def test_diff_of_identical_values_is_empty(field_values):
     assert diff_values(field_values, dict(field_values)) == {}
-
-
-def test_campaign_takes_answers_on_its_deadline_but_not_on_the_day_of_its_closing():
-    days = [date(2026, 6, number) for number in (14, 15, 16)]
-    assert [accepts_answers(days[1], None, day) for day in days] == [True, True, False]
-    assert [accepts_answers(days[2], days[1], day) for day in days] == [True, False, False]

@@ -1,10 +1,10 @@
-"""Tests of the rules for application states and campaign progress."""
+"""Tests of the rules for application states."""
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.membership.joining.rules import applications, campaigns
+from association.membership.joining.rules import applications
 from association.membership.joining.rules.applications import (
     APPLICATION_TRANSITIONS,
     FINAL_APPLICATION_STATES,
@@ -66,34 +66,6 @@ def test_application_progress_by_state(state, status, done, mark):
     marks = [step.status for step in get_application_steps(state, status)]
     assert marks.count(StepStatus.DONE) == done
     assert mark is None or marks[done] == mark
-
-
-MEMBERS = st.lists(st.tuples(st.sampled_from("ABCDEF"), st.booleans()), max_size=60)
-
-
-@given(MEMBERS)
-def test_progress_counts_each_member_once(members):
-    progress = campaigns.count_signatures_by_college(members)
-    rows = progress.colleges
-    total = progress.overall
-    assert total.total == len(members) == sum(row.total for row in rows)
-    assert total.signed == sum(signed for _, signed in members)
-    assert all(0 <= row.signed <= row.total for row in rows)
-    assert len({row.college for row in rows}) == len(rows)
-    for row in (*rows, total):
-        assert (row.percent == 100) == (row.missing == 0)
-
-
-@given(MEMBERS, st.data())
-def test_extra_signature_never_lowers_college_progress(members, data):
-    if not members:
-        return
-    number = data.draw(st.integers(0, len(members) - 1))
-    after = [(college, True) if rank == number else (college, signed)
-             for rank, (college, signed) in enumerate(members)]  # fmt: skip
-    before_rows = campaigns.count_signatures_by_college(members).colleges
-    after_rows = campaigns.count_signatures_by_college(after).colleges
-    assert all(old.share <= new.share for old, new in zip(before_rows, after_rows, strict=True))
 
 
 @given(st.text())

@@ -40,7 +40,7 @@ def member():
 
 
 def create_campaign_link(membership):
-    campaign = factories.FoundingTextFactory().campaigns.create(deadline=today())
+    campaign = factories.FoundingTextFactory().campaigns.create(due_on=today())
     return create_link(membership, campaign=campaign)
 
 

@@ -3,14 +3,20 @@
 from datetime import timedelta
 
 import pytest
-from django.utils import timezone
 
 from association.membership.joining.services import campaigns
-from association.membership.models import SignatureCampaign, SigningLink
+from association.membership.joining.services.signing import SignatureLink
+from association.membership.models import SigningLink
+from association.membership.services.memberships import sign_text
+from association.merging.services.merging import merge
+from association.organisations.models import Organisation
 from cms.core.errors import BusinessRuleError
+from cms.requests import services
+from cms.requests.kinds import get_kind
 from tests import factories
 from tests.association.finance.rows import ago
-from tests.association.membership.rows import create_link, create_membership, reload
+from tests.association.membership.rows import create_membership, reload
+from tests.clock import advance_clock
 from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
 
@@ -21,7 +27,7 @@ ALPHA = "alpha@ch.invalid"
 
 @shared_fixture
 def campaign():
-    return factories.FoundingTextFactory(version="2", adopted_on=ago(0)).campaigns.create(deadline=ago(-1))
+    return factories.FoundingTextFactory(version="2", adopted_on=ago(0)).campaigns.create(due_on=ago(-1))
 
 
 @shared_fixture
@@ -36,9 +42,11 @@ def alpha(campaign):
 
 def test_opening_writes_once_to_the_members_that_have_not_signed_this_version(campaign, alpha):
     with record_effects() as effects:
-        assert campaigns.open_campaign(campaign=campaign, user=None) == 1
-    assert (reload(campaign).state, SigningLink.objects.get().expires_on) == ("open", ago(-61))
-    assert (effects.actions, effects.emails) == (["membership.open_campaign"], [(KIND, ALPHA)])
+        campaigns.open_campaign(campaign=campaign, user=None)
+    silent = get_kind(SigningLink).get_awaited(campaign)
+    assert (reload(campaign).status, sorted(link.email for link in silent)) == ("Ouverte", ["", ALPHA])
+    assert effects.actions == ["membership.open_campaign", "requests.ask"]
+    assert effects.emails == [(KIND, ALPHA)]
     with pytest.raises(BusinessRuleError, match="ouverte"):
         campaigns.open_campaign(campaign=campaign, user=None)
 
@@ -52,7 +60,7 @@ def test_campaign_opens_only_for_the_version_in_force_and_before_its_deadline(
 ):
     text = factories.FoundingTextFactory(version="3", adopted_on=ago(adopted))
     with pytest.raises(BusinessRuleError, match=message):
-        campaigns.open_campaign(campaign=text.campaigns.create(deadline=ago(deadline)), user=None)
+        campaigns.open_campaign(campaign=text.campaigns.create(due_on=ago(deadline)), user=None)
 
 
 def test_only_an_adopted_text_is_superseded_even_by_one_of_the_same_day(campaign):
@@ -62,48 +70,51 @@ def test_only_an_adopted_text_is_superseded_even_by_one_of_the_same_day(campaign
         campaigns.check_not_superseded(campaign.text)
 
 
-def test_reminder_sends_the_same_link_again_after_three_days(campaign, alpha):
-    SignatureCampaign.objects.update(state="open")
-    earlier = timezone.now() - timedelta(days=3)
-    create_link(alpha, campaign=campaign, sent_at=earlier - timedelta(days=1), revoked_at=earlier)
-    link = create_link(alpha, ALPHA, campaign=campaign, sent_at=earlier)
-    with record_effects() as effects:
-        assert campaigns.remind(campaign=campaign, user=None) == 1
-    assert (reload(link).email_count, effects.actions, effects.emails) == (
-        2,
-        ["membership.remind_campaign"],
-        [(KIND, ALPHA)],
-    )
-    with pytest.raises(BusinessRuleError, match=r"1.adhérent sans adresse e-mail et 1.e-mail"):
-        campaigns.remind(campaign=campaign, user=None)
+@pytest.fixture
+def link(campaign, alpha):
+    campaigns.open_campaign(campaign=campaign, user=None)
+    return alpha.signing_links.get()
 
 
-def test_nobody_is_reminded_once_all_have_signed(campaign):
-    SignatureCampaign.objects.update(state="open")
-    with pytest.raises(BusinessRuleError, match="ont signé"):
-        campaigns.remind(campaign=campaign, user=None)
+def test_signature_on_paper_is_the_answer_and_a_telephone_call_is_not(campaign, alpha, link):
+    with pytest.raises(BusinessRuleError, match="Enregistrer une signature"):
+        services.record_answer(request=link, values={}, noted_by=factories.UserFactory())
+    with pytest.raises(BusinessRuleError, match="n’existe pas"):
+        services.change_recipient(request=link, address="autre@ch.invalid")
+    assert reload(link).answered_at is None
+    sign_text(membership=alpha, text=campaign.text, signed_on=ago(0))
+    assert reload(link).answered_on == ago(0)
 
 
-def test_members_are_listed_with_their_college(campaign, alpha):
-    college = alpha.college_periods.get().college
-    alpha.college_periods.all().delete()
-    assert {member.college for member in campaigns.get_campaign_members(campaign)} == {
-        college.name,
-        "Sans collège",
-    }
+def test_link_works_for_sixty_days_after_the_deadline_and_again_if_that_moves(campaign, link):
+    token = SignatureLink(link).token
+    advance_clock(timedelta(days=61))
+    assert SignatureLink.load(token)
+    advance_clock(timedelta(days=1))
+    assert SignatureLink.load(token) is None
+    services.move_deadline(kind=get_kind(SigningLink), campaign=campaign, due_on=ago(-9))
+    assert SignatureLink.load(token)
 
 
-def test_closing_revokes_the_links_of_the_campaign(campaign, alpha):
-    SignatureCampaign.objects.update(state="open")
-    revoked = create_link(alpha, campaign=campaign, revoked_at=timezone.now())
-    create_link(alpha, campaign=campaign)
-    of_admission = create_link(alpha)
-    with record_effects() as effects:
-        campaigns.close_campaign(campaign=campaign, user=None)
-    assert (SigningLink.objects.get(revoked_at=None), reload(revoked).revoked_at) == (
-        of_admission,
-        revoked.revoked_at,
-    )
-    assert (effects.actions, effects.emails) == (["membership.close_campaign"], [])
-    with pytest.raises(BusinessRuleError, match="close"):
-        campaigns.remind(campaign=campaign, user=None)
+def test_link_of_a_former_mailbox_ends_when_another_is_written_to(campaign, alpha, link):
+    tokens = [SignatureLink(link).token, SignatureLink(link, ALPHA).token]
+    Organisation.objects.filter(pk=alpha.organisation_id).update(email="juste@ch.invalid")
+    advance_clock(timedelta(minutes=1))
+    services.ask_again(kind=get_kind(SigningLink), campaign=campaign, requests=[link])
+    assert [SignatureLink.load(token) for token in tokens] == [None, None]
+    assert SignatureLink.load(SignatureLink(reload(link), "juste@ch.invalid").token)
+
+
+def test_campaign_is_not_reopened_beside_another(campaign, link):
+    arguments = {"kind": get_kind(SigningLink), "campaign": campaign}
+    services.close(**arguments)
+    campaign.text.campaigns.create(due_on=ago(-9))
+    with pytest.raises(BusinessRuleError, match="déjà en cours"):
+        services.reopen(**arguments)
+
+
+def test_merged_members_keep_one_request(campaign, alpha, link):
+    twin = campaign.links.get(email="").membership
+    keys = {"survivor_id": alpha.organisation_id, "absorbed_id": twin.organisation_id}
+    merge(model=Organisation, user=factories.UserFactory(), **keys)
+    assert campaign.links.count() == 1

@@ -4,9 +4,9 @@ import pytest
 from django.utils import timezone
 
 from association.membership.joining.services import signing
-from association.membership.joining.services.signing import SigningRecipient
 from association.membership.models import Membership, SigningLink
 from association.people.models import PersonEmail
+from association.people.recipients import Recipient
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.finance.rows import ago
@@ -77,7 +77,7 @@ def test_new_link_revokes_the_earlier_one_of_the_admission_and_the_copy_does_not
     create_contact(admitted.organisation, role="correspondent", email=DESK)
     earlier = create_link(admitted)
     revoked = create_link(admitted, revoked_at=timezone.now())
-    of_campaign = create_link(admitted, campaign=texts[0].campaigns.create(deadline=ago(0)))
+    of_campaign = create_link(admitted, campaign=texts[0].campaigns.create(due_on=ago(0)))
     with record_effects() as effects:
         link = signing.send_signing_link(membership=admitted)
     assert set(SigningLink.objects.filter(revoked_at=None)) == {link, of_campaign}
@@ -107,25 +107,12 @@ def test_link_is_sent_only_to_an_admitted_organisation_that_has_an_address_and_a
             signing.check_can_send_link(membership)
 
 
-def test_renewed_link_stays_the_same_only_for_the_same_person_at_the_same_address(admitted, anne):
+def test_link_that_is_sent_to_another_address_no_longer_opens_from_the_first(admitted, anne):
     link = create_link(admitted, ANNE, person=anne)
-    assert signing.renew_link(link=link, recipient=SigningRecipient(ANNE, "", anne)) == link
-    assert reload(link).email_count == 2
-    for recipient in (SigningRecipient(DESK, "", anne), SigningRecipient(DESK, "")):
-        link = signing.renew_link(link=link, recipient=recipient)
-        current = SigningLink.objects.get(revoked_at=None)
-        assert (current, current.email, current.person, current.email_count) == (
-            link,
-            DESK,
-            recipient.person,
-            1,
-        )
-
-
-def test_revoked_link_is_replaced_and_keeps_the_time_of_its_revocation(admitted):
-    link = create_link(admitted, DESK, revoked_at=timezone.now())
-    assert signing.renew_link(link=link, recipient=SigningRecipient(DESK, "")) != link
-    assert reload(link).revoked_at == link.revoked_at
+    token = signing.SignatureLink(link).token
+    assert signing.SignatureLink.load(token).signer.address == ANNE
+    signing.email_link(link, Recipient(DESK, "", anne))
+    assert (reload(link).email, signing.SignatureLink.load(token)) == (DESK, None)
 
 
 def test_link_signs_once_the_texts_that_were_shown_and_leaves_a_proof(admitted, anne, texts):
@@ -149,9 +136,9 @@ def test_link_signs_once_the_texts_that_were_shown_and_leaves_a_proof(admitted, 
 def test_link_of_a_campaign_signs_its_text_even_if_another_version_is_signed(admitted, texts):
     admitted.signatures.create(text=texts[0], signed_on=ago(0))
     new = factories.FoundingTextFactory(version="2")
-    assert signing.get_texts_to_sign(
-        create_link(admitted, campaign=new.campaigns.create(deadline=ago(0)))
-    ) == [new]
+    assert signing.get_texts_to_sign(create_link(admitted, campaign=new.campaigns.create(due_on=ago(0)))) == [
+        new
+    ]
 
 
 @pytest.mark.parametrize(
