@@ -10,7 +10,6 @@ from association.governance.meetings.espace.my_meetings import (
     is_answer_due,
     is_expected_deputy,
 )
-from association.governance.meetings.services.approvals import ApprovalLink, get_pending_approvals
 from association.governance.models import Mandate, Participant
 from association.governance.votes.espace import has_pending_vote
 from association.meetings.schedule import format_meeting_time
@@ -48,10 +47,6 @@ def get_meeting_panels(request: HttpRequest) -> list[EspacePanel] | None:
     for participant in get_upcoming_participations(request.user):
         if panel := _build_meeting_panel(participant, person):
             panels.append(panel)
-    panels += [
-        EspacePanel(str(approval), f"{approval.meeting}.", ApprovalLink(approval).path, action="Lire")
-        for approval in get_pending_approvals().filter(person=person, comment="")
-    ]
     if has_pending_vote(request.user):
         url = reverse("espace_governance_vote")
         text = "Votre vote est attendu."

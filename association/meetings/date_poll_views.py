@@ -1,23 +1,34 @@
 """The pages of a date poll: the organiser's page, and the page that a personal link opens."""
 
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
+
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.db import transaction
 from django.shortcuts import redirect
-from django.utils import timezone
 from django.utils.functional import cached_property
-from django.views.generic import FormView
 
 from association.meetings import date_polls
 from association.meetings.forms import make_link_field, make_time_field
-from association.meetings.models import BaseMeeting, DatePollInvitee
-from association.meetings.schedule import format_meeting_time, make_slot
+from association.meetings.models import DatePollInvitee
+from association.meetings.request_kinds import DatePollLink
+from association.meetings.schedule import make_slot
 from cms.backoffice.fields import NativeDateField
+from cms.backoffice.transitions import TransitionView
 from cms.core.errors import BusinessRuleError
+from cms.core.french import format_count
 from cms.core.refusals import shows_refusal_on_form
 from cms.forms.views import ConcurrentEditsMixin
-from cms.links.views import PersonalLinkMixin
+from cms.requests import services as requests
+from cms.requests.backoffice.section import RequestsSection
+from cms.requests.kinds import get_kind
+from cms.requests.views import AnswerView
+
+if TYPE_CHECKING:
+    from django.views.generic import FormView as ViewBase
+else:
+    ViewBase = object
 
 MAX_DATES = 8
 #: The other rows of the form appear on request.
@@ -81,20 +92,24 @@ class ChooseDateForm(forms.Form):
 
     def __init__(self, *args, results: date_polls.PollResults, **kwargs):
         super().__init__(*args, **kwargs)
-        best = max(results.dates, key=lambda day: (len(day.available + day.if_needed), len(day.available)))
+        best = max(results.dates, key=lambda day: (day.available + day.if_needed, day.available))
         self.fields["slot"].initial = best.key
         self.fields["slot"].choices = [
-            (day.key, f"{day.label} : {len(day.available)} oui, {len(day.if_needed)} si besoin")
+            (day.key, f"{day.label} : {day.available} oui, {day.if_needed} si besoin")
             for day in results.dates
         ]
 
 
-class DatePollMixin:
+class DatePollMixin(ViewBase):
     """The organiser's page: it proposes dates, then shows the answers and turns one date into a meeting.
 
-    A subclass is a form view. It provides `owner`, `get_people()`, and
-    `plan_meeting(**fields)`, which creates the draft meeting and returns the URL of its page.
+    Attributes:
+        owner: The group or the body.
+        plan_meeting: The service that `date_polls.choose_date()` calls.
     """
+
+    owner: Any
+    plan_meeting: Callable[..., Any]
 
     @cached_property
     def results(self) -> date_polls.PollResults | None:
@@ -117,8 +132,8 @@ class DatePollMixin:
             return super().post(request, *args, **kwargs)
         # Any other action is a button without a form, or a second click that has nothing left to do.
         try:
-            if action == "remind":
-                messages.success(request, f"Relance : {date_polls.remind(owner=self.owner)}.")
+            if action == "remind" and self.owner.date_poll:
+                self.remind()
             elif key := request.POST.get("withdraw"):
                 date_polls.withdraw_date(owner=self.owner, key=key, user=request.user)
                 messages.success(request, "La date est retirée. Ceux qui la réservaient sont prévenus.")
@@ -128,6 +143,11 @@ class DatePollMixin:
         except BusinessRuleError as error:
             messages.error(request, str(error))
         return redirect(request.path)
+
+    def remind(self) -> None:
+        kind = get_kind(DatePollInvitee)
+        count = requests.remind(kind=kind, campaign=self.owner.date_poll, user=self.request.user)
+        messages.success(self.request, f"La relance est enregistrée pour {format_count(count, 'personne')}.")
 
     @shows_refusal_on_form
     def form_valid(self, form):
@@ -139,57 +159,50 @@ class DatePollMixin:
             message = f"Le sondage est complété : {date_polls.add_dates(**arguments)}."
         else:
             title = form.cleaned_data["title"]
-            people = self.get_people()
-            message = (
-                f"Le sondage est ouvert : {date_polls.open_poll(title=title, people=people, **arguments)}."
-            )
+            message = f"Le sondage est ouvert : {date_polls.open_poll(title=title, **arguments)}."
         messages.success(self.request, message)
         return self.request.path
 
-    @transaction.atomic
-    def choose_date(self, slot: str, place: str, link: str) -> str:
-        poll = self.owner.date_poll
-        modes = BaseMeeting.Mode
-        chosen = next(proposed for proposed in poll.slots if proposed.key == slot)
-        if chosen.starts_at <= timezone.now():
-            raise BusinessRuleError("Cette date est déjà passée.")
-        date_polls.close_poll(owner=self.owner, user=self.request.user)
-        if link and place:
-            mode = modes.MIXED
-        elif link:
-            mode = modes.REMOTE
-        else:
-            mode = modes.ON_SITE
-        url = self.plan_meeting(title=poll.title, mode=mode, place=place, link=link, **chosen._asdict())
+    def choose_date(self, slot: str, **fields: str) -> str:
+        meeting = date_polls.choose_date(
+            owner=self.owner, key=slot, plan_meeting=self.plan_meeting, user=self.request.user, **fields
+        )
         messages.success(self.request, "La date est retenue. Complétez l’ordre du jour, puis convoquez.")
-        return url
+        return self.get_meeting_url(meeting)
+
+    def get_meeting_url(self, meeting: Any) -> str:
+        return meeting.get_backoffice_url()
 
 
-class DatePollAnswerView(PersonalLinkMixin, ConcurrentEditsMixin, FormView):
+class StaffDatePollView(DatePollMixin, TransitionView):
+    """The organiser's page in the back office. A subclass says in `audience` who is asked, in French."""
+
+    slug = "sondage"
+    label = "Sondage de dates"
+    icon = "calendar-alt"
+    template_name = "association/meetings/date_poll.html"
+    audience: str
+
+    @property
+    def owner(self) -> Any:
+        return self.object
+
+    def get_consequences(self) -> list[str]:
+        if self.results:
+            return []
+        return [
+            f"{self.audience} reçoit un e-mail pour indiquer ses disponibilités.",
+            "Une date sans horaire reprend celui de la précédente.",
+        ]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        section = RequestsSection(get_kind(DatePollInvitee), self.owner.date_poll, self.request.user)
+        return super().get_context_data(**kwargs) | {"section": section}
+
+
+class DatePollAnswerView(ConcurrentEditsMixin, AnswerView):
     """The page on which a person says which dates suit them, without an account."""
 
-    template_name = "association/meetings/date_poll_answer.html"
+    link_class = DatePollLink
     invalid_link_template = "association/meetings/date_poll_closed.html"
-    link_class = date_polls.DatePollLink
-    target_name = "invitee"
-    form_class = forms.Form
-
-    def get_form(self, form_class=None):
-        form = super().get_form(form_class)
-        for slot in self.invitee.poll.slots:
-            # A date that was added after the page was opened is not in the request, and stays unanswered.
-            form.fields[slot.key] = forms.ChoiceField(
-                label=format_meeting_time(slot),
-                choices=DatePollInvitee.Answer,
-                initial=self.invitee.answers.get(slot.key, DatePollInvitee.Answer.NO),
-                required=False,
-                widget=forms.RadioSelect,
-            )
-        return form
-
-    def get_context_data(self, **kwargs):
-        return super().get_context_data(**kwargs) | {"invitee": self.invitee}
-
-    def form_valid(self, form):
-        date_polls.record_answer(invitee=self.invitee, answers=form.cleaned_data)
-        return redirect(self.request.path)
+    invalid_link_status = 404

@@ -1,8 +1,11 @@
-"""The services of date polls: propose and withdraw dates, remind, answer, count and close."""
+"""The services of date polls: propose and withdraw dates, count, choose and cancel.
+
+Their invitees are requests, which `cms.requests` e-mails, reminds and records the answers of.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -10,13 +13,17 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from association.meetings.models import DatePoll, DatePollInvitee, DatePollOwner
+from association.meetings.models import BaseMeeting, DatePoll, DatePollInvitee, DatePollOwner
 from association.meetings.schedule import Slot, format_meeting_time
 from cms.core import audit
+from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.links.tokens import PersonalLink
+from cms.core.locks import lock_record
 from cms.mail.counts import describe_email_count
 from cms.mail.services import queue_email
+from cms.requests import services as requests
+from cms.requests.kinds import get_kind
+from cms.requests.models import Status
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
@@ -33,98 +40,68 @@ audit.register(
 )
 
 
-class DatePollLink(PersonalLink):
-    """The link by which a person says which dates suit them."""
-
-    purpose = "meetings.date_poll"
-    url_name = "date_poll_answer"
-    target: DatePollInvitee
-
-    @classmethod
-    def get_queryset(cls) -> QuerySet[DatePollInvitee]:
-        return DatePollInvitee.objects.select_related("poll", "person")
-
-    def get_recipient(self) -> Person:
-        return self.target.person
-
-    def is_valid(self) -> bool:
-        return self.target.is_still_asked()
-
-
 @dataclass(frozen=True)
 class DateResult:
-    """A proposed date, with the people who can come and those who can if needed."""
+    """A proposed date, with the number of people who can come and of those who can if needed."""
 
     key: str
     label: str
-    available: list[Person]
-    if_needed: list[Person]
+    available: int
+    if_needed: int
 
 
 @dataclass(frozen=True)
 class PollResults:
-    """The answers to a poll. `unanswered` has the people who have yet to answer for at least one date."""
+    """The grid of a poll. A row has a person's answer for each date, or None where they gave none."""
 
     dates: list[DateResult]
-    unavailable: list[Person]
-    unanswered: list[Person]
+    rows: list[tuple[Person, list[Answer | None]]]
+
+    @property
+    def silent_count(self) -> int:
+        return sum(None in answers for _, answers in self.rows)
 
 
 def get_results(poll: DatePoll) -> PollResults:
     invitees = _get_invitees(poll)
     slots = poll.slots
-
-    def get_people(answer: str, *dates: Slot) -> list[Person]:
-        return [row.person for row in invitees if all(row.answers.get(day.key) == answer for day in dates)]
-
-    return PollResults(
-        dates=[
-            DateResult(
-                slot.key,
-                format_meeting_time(slot),
-                get_people(Answer.YES, slot),
-                get_people(Answer.IF_NEEDED, slot),
-            )
-            for slot in slots
-        ],
-        unavailable=get_people(Answer.NO, *slots),
-        unanswered=[row.person for row in invitees if not row.has_answered],
-    )
+    dates = []
+    for slot in slots:
+        given = [row.answers.get(slot.key) for row in invitees]
+        label = format_meeting_time(slot)
+        dates.append(DateResult(slot.key, label, given.count(Answer.YES), given.count(Answer.IF_NEEDED)))
+    rows = []
+    for row in invitees:
+        answers = {key: Answer(value) for key, value in row.answers.items()}
+        rows.append((row.person, [answers.get(slot.key) for slot in slots]))
+    return PollResults(dates, rows)
 
 
 @transaction.atomic
-def open_poll(
-    *,
-    owner: DatePollOwner,
-    title: str,
-    slots: Iterable[Slot],
-    people: Iterable[Person],
-    user: User | None = None,
-) -> str:
-    """Propose dates to people by e-mail, and return a French phrase for the number of e-mails.
+def open_poll(*, owner: DatePollOwner, title: str, slots: Iterable[Slot], user: User | None = None) -> str:
+    """Propose dates to the members by e-mail, and return a French phrase for the number of e-mails.
 
     Raises:
         BusinessRuleError: A poll is already open, there are fewer than two dates, one has passed, or there is
             nobody to ask.
     """
-    owner = _lock(owner)
+    owner = lock_record(owner)
     slots = sorted(set(slots))
-    people = set(people)
     if owner.date_poll_id:
         raise BusinessRuleError("Un sondage de dates est déjà en cours.")
     if len(slots) < 2:
         raise BusinessRuleError("Proposez au moins deux dates différentes.")
     _check_upcoming(slots)
-    if not people:
+    if not owner.get_polled_members().exists():
         raise BusinessRuleError("Il n’y a aucun membre à interroger.")
     poll = DatePoll(title=title, owner_name=str(owner))
     owner.date_poll = poll
     poll.slots = slots
     poll.save()
     owner.save(update_fields=["date_poll"])
-    DatePollInvitee.objects.bulk_create(DatePollInvitee(poll=poll, person=person) for person in people)
     audit.record(owner, "meetings.open_poll", user=user)
-    return _email_unanswered(poll, slots, "first")
+    requests.ask(kind=get_kind(DatePollInvitee), campaign=poll, user=user)
+    return _describe_emails(_get_invitees(poll))
 
 
 @transaction.atomic
@@ -139,7 +116,13 @@ def add_dates(*, owner: DatePollOwner, slots: Iterable[Slot], user: User | None 
         raise BusinessRuleError("Ces dates sont déjà proposées.")
     _check_upcoming(added)
     _change_dates(owner, poll, [*poll.slots, *added], user)
-    return _email_unanswered(poll, added, added[0].key, is_addition=True)
+    kind = get_kind(DatePollInvitee)
+    keys = {slot.key for slot in added}
+    asked = [row for row in poll.invitees.filter(withdrawn_on=None) if not keys.issubset(row.answers)]
+    deadline = requests.get_deadline(kind, poll)
+    poll.invitees.update(due_on=deadline if deadline and deadline >= today() else None)
+    requests.ask_again(kind=kind, campaign=poll, requests=asked, user=user)
+    return _describe_emails(_get_invitees(poll).filter(pk__in=[row.pk for row in asked]))
 
 
 @transaction.atomic
@@ -159,6 +142,10 @@ def withdraw_date(*, owner: DatePollOwner, key: str, user: User | None = None) -
         del invitee.answers[key]
     DatePollInvitee.objects.bulk_update(available, ["answers"])
     _email_withdrawal(poll, available, withdrawn)
+    for invitee in poll.invitees.filter(answered_at=None, withdrawn_on=None):
+        if invitee.covers_every_date:
+            requests.set_answered(invitee)
+            invitee.save()
 
 
 def _check_upcoming(slots: list[Slot]) -> None:
@@ -174,22 +161,6 @@ def _change_dates(owner: DatePollOwner, poll: DatePoll, slots: list[Slot], user:
     audit.record(owner, "meetings.change_poll", user=user)
 
 
-@transaction.atomic
-def remind(*, owner: DatePollOwner) -> str:
-    """E-mail the people who have not answered, at most once a day, and return a phrase as `open_poll()`."""
-    poll = _lock_poll(owner)
-    today = timezone.localdate()
-    if not DatePoll.objects.filter(pk=poll.pk).exclude(reminded_on=today).update(reminded_on=today):
-        raise BusinessRuleError("Une relance a déjà été envoyée aujourd’hui.")
-    return _email_unanswered(poll, poll.slots, str(today), is_reminder=True)
-
-
-def record_answer(*, invitee: DatePollInvitee, answers: dict[str, str]) -> None:
-    """Record a person's {Slot.key: Answer}. A date with an empty answer keeps the one that it had."""
-    given = {key: answer for key, answer in answers.items() if answer}
-    DatePollInvitee.objects.filter(pk=invitee.pk).update(answers=invitee.answers | given)
-
-
 def remove_invitee(*, invitee: DatePollInvitee) -> None:
     """Take a person off a poll with their answers, which ends their link. Nobody is e-mailed."""
     DatePollInvitee.objects.filter(pk=invitee.pk).delete()
@@ -200,30 +171,66 @@ def cancel_poll(*, owner: DatePollOwner, user: User | None = None) -> str:
     """Close the poll without a date, tell everybody who was asked, and return a phrase as `open_poll()`."""
     poll = _lock_poll(owner)
     count = _email_withdrawal(poll, _get_invitees(poll), poll.slots, is_cancelled=True)
-    close_poll(owner=owner, user=user)
+    _close(owner, poll, user)
     return describe_email_count(count)
 
 
 @transaction.atomic
-def close_poll(*, owner: DatePollOwner, user: User | None = None) -> None:
-    """Delete the open poll and its answers, which ends its links. Nobody is e-mailed."""
-    _lock_poll(owner).delete()
+def choose_date[Planned: BaseMeeting](
+    *,
+    owner: DatePollOwner,
+    key: str,
+    plan_meeting: Callable[..., Planned],
+    place: str = "",
+    link: str = "",
+    user: User | None = None,
+) -> Planned:
+    """Turn the date that has this `Slot.key` into a draft meeting, and close the poll. Nobody is e-mailed.
+
+    Args:
+        plan_meeting: The service of the owner's app. It takes the owner, `user` and the meeting's fields.
+
+    Raises:
+        BusinessRuleError: The poll is closed, the date is withdrawn or has passed, or that service refuses.
+    """
+    poll = _lock_poll(owner)
+    slot = next((slot for slot in poll.slots if slot.key == key), None)
+    if slot is None:
+        raise BusinessRuleError("Cette date n’est plus proposée.")
+    if slot.starts_at <= timezone.now():
+        raise BusinessRuleError("Cette date est déjà passée.")
+    _close(owner, poll, user)
+    if link and place:
+        mode = BaseMeeting.Mode.MIXED
+    elif link:
+        mode = BaseMeeting.Mode.REMOTE
+    else:
+        mode = BaseMeeting.Mode.ON_SITE
+    return plan_meeting(
+        owner, title=poll.title, mode=mode, place=place, link=link, user=user, **slot._asdict()
+    )
+
+
+def _close(owner: DatePollOwner, poll: DatePoll, user: User | None) -> None:
+    """Delete a poll and its answers, which ends its links."""
+    poll.delete()
     audit.record(owner, "meetings.close_poll", user=user)
 
 
-def _lock(owner: DatePollOwner) -> DatePollOwner:
-    return type(owner)._base_manager.select_for_update(of=("self",)).get(pk=owner.pk)
-
-
 def _lock_poll(owner: DatePollOwner) -> DatePoll:
-    """Lock the owner and return its poll, unless that poll was closed since the owner was loaded."""
-    if not owner.date_poll_id or _lock(owner).date_poll_id != owner.date_poll_id:
-        raise BusinessRuleError("Ce sondage est clos.")
-    return DatePoll.objects.get(pk=owner.date_poll_id)
+    """Lock the poll that the owner had when it was loaded, unless it has been closed since."""
+    try:
+        return lock_record(DatePoll(pk=owner.date_poll_id))
+    except DatePoll.DoesNotExist:
+        raise BusinessRuleError("Ce sondage est clos.") from None
 
 
 def _get_invitees(poll: DatePoll) -> QuerySet[DatePollInvitee]:
-    return poll.get_asked().select_related("person").prefetch_related("person__emails")
+    return get_kind(DatePollInvitee).get_requests(poll).exclude(request_status=Status.WITHDRAWN)
+
+
+def _describe_emails(invitees: Iterable[DatePollInvitee]) -> str:
+    return describe_email_count(len([row for row in invitees if row.person.preferred_email]))
 
 
 def _email_withdrawal(
@@ -241,33 +248,3 @@ def _email_withdrawal(
             recipient=person,
         )
     return len(people)
-
-
-def _email_unanswered(poll: DatePoll, slots: list[Slot], occasion: str, **context: bool) -> str:
-    """E-mail the people who have not answered for one of these dates, once for each occasion."""
-    invitees = [
-        row
-        for row in _get_invitees(poll)
-        if row.person.preferred_email and any(slot.key not in row.answers for slot in slots)
-    ]
-    for invitee in invitees:
-        email_invitee(invitee, slots, occasion, **context)
-    return describe_email_count(len(invitees))
-
-
-def email_invitee(invitee: DatePollInvitee, slots: list[Slot], occasion: str, **context: bool) -> None:
-    dates = [format_meeting_time(slot) for slot in slots]
-    queue_email(
-        kind="meetings.date_poll",
-        to=invitee.person.preferred_email,
-        template="association/meetings/emails/date_poll.html",
-        context={
-            "poll": invitee.poll,
-            "person": invitee.person,
-            "dates": dates,
-            **context,
-            "link": DatePollLink(invitee).url,
-        },
-        recipient=invitee.person,
-        key=f"meetings.date_poll:{invitee.pk}:{occasion}",
-    )

@@ -1,14 +1,16 @@
 """The abstract model of a meeting, and the polls that find its date."""
 
 from datetime import date, datetime
+from typing import Any
 
 from django.db import models
+from django.urls import reverse
 from django.utils import timezone
 
 from association.meetings.schedule import Slot
 from cms.core.account_field import account_field
 from cms.core.cleaners import MAX_URL_LENGTH
-from cms.core.dated import ends_after_q, today
+from cms.requests.models import DatedRequest
 
 
 class BaseMeeting(models.Model):
@@ -64,7 +66,6 @@ class DatePoll(models.Model):
     #: A list of [start, end] in ISO format, soonest first.
     dates = models.JSONField("dates proposées")
     expires_at = models.DateTimeField("dernière date proposée")
-    reminded_on = models.DateField("relancé le", null=True, blank=True)
 
     class Meta:
         verbose_name = "sondage de dates"
@@ -83,16 +84,20 @@ class DatePoll(models.Model):
         self.dates = [[moment.isoformat() for moment in slot] for slot in sorted(slots)]
         self.expires_at = max(slots).starts_at
 
-    def get_asked(self) -> models.QuerySet[DatePollInvitee]:
-        """Return the invitees who still belong to the group or the body that asks them."""
-        for model in DatePollOwner.__subclasses__():
-            if owner := model._default_manager.filter(date_poll=self).first():
-                terms = owner.get_polled_terms().filter(ends_after_q(today()))
-                return self.invitees.filter(person__in=terms.values("person"))
-        return self.invitees.all()
+    @staticmethod
+    def get_owner_fields() -> list[str]:
+        return [str(model._meta.model_name) for model in DatePollOwner.__subclasses__()]
+
+    @property
+    def owner(self) -> Any:
+        """The group or the body that asks, or None if it has been deleted."""
+        return next(filter(None, (getattr(self, name, None) for name in self.get_owner_fields())), None)
+
+    def get_backoffice_url(self) -> str:
+        return reverse(self.owner.poll_url_name, args=[self.owner.pk]) if self.owner else ""
 
 
-class DatePollInvitee(models.Model):
+class DatePollInvitee(DatedRequest):
     """A person who is asked which dates of a poll suit them."""
 
     class Answer(models.TextChoices):
@@ -116,17 +121,16 @@ class DatePollInvitee(models.Model):
         return f"{self.person} – {self.poll}"
 
     @property
-    def has_answered(self) -> bool:
-        """Whether the person has answered for every date that is proposed now."""
+    def covers_every_date(self) -> bool:
         return all(slot.key in self.answers for slot in self.poll.slots)
-
-    def is_still_asked(self) -> bool:
-        """Return False once the person has left the group or the body that asks them."""
-        return self.poll.get_asked().contains(self)
 
 
 class DatePollOwner(models.Model):
     """A group or a governing body, which runs one date poll at a time."""
+
+    #: The permission with which staff run its polls, and the name of the page where they do.
+    poll_permission: str
+    poll_url_name: str
 
     date_poll = models.OneToOneField(
         DatePoll,
@@ -134,13 +138,18 @@ class DatePollOwner(models.Model):
         null=True,
         blank=True,
         editable=False,
-        related_name="+",
+        related_name="%(class)s",
         verbose_name="sondage de dates",
     )
 
     class Meta:
         abstract = True
 
-    def get_polled_terms(self) -> models.QuerySet:
-        """Return the roles or the mandates, past ones included, for which people are asked."""
+    def get_polled_members(self) -> models.QuerySet:
+        """Return the roles or the mandates whose people a poll asks today."""
+        raise NotImplementedError
+
+    @staticmethod
+    def get_polled_terms(poll: models.OuterRef) -> models.QuerySet:
+        """Return all the roles or mandates of a poll's owner. Whoever still has one may go on answering."""
         raise NotImplementedError

@@ -16,6 +16,7 @@ declare_table(
     person=("person",),
     export_columns={
         "Sondage": "poll",
+        "Répondu le": "answered_at",
         "Réponses": lambda row: " ; ".join(
             f"{format_meeting_time(slot)} : {row.Answer(row.answers[slot.key]).label}"
             for slot in row.poll.slots

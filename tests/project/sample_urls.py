@@ -23,7 +23,7 @@ from association.governance.models import Body, GovernancePage
 from association.groups.models import GroupMeeting, GroupsPage, WorkingGroup
 from association.groups.services.join_requests import ApplicantLink
 from association.groups.services.meeting_emails import MeetingAnswerLink
-from association.meetings.date_polls import DatePollLink
+from association.meetings.request_kinds import DatePollLink
 from association.membership.joining.services.applications import ApplicationLink
 from association.membership.joining.services.signing import SignatureLink
 from association.membership.models import Signature

@@ -70,7 +70,10 @@ SCREENS = {
     "contact_address": pages(ORGANISATION),
     "contact_details": pages(PERSON),
     "convocation": detail("meeting", "meeting_id"),
-    "date_poll": {"/admin/body/sondage/<int:pk>/": "body_id"},
+    "date_poll": {
+        "/admin/body/sondage/<int:pk>/": "poll.owner.pk",
+        "/admin/group/sondage/<int:pk>/": "poll.owner.pk",
+    },
     "edition_delivery": pages("/admin/report/"),
     "group_action": detail("group", "group_id"),
     "group_invitation": detail("groupmeeting", "meeting_id"),

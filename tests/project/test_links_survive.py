@@ -17,7 +17,7 @@ from association.governance.prefecture.services import OfficerDetailsLink
 from association.groups.models import GroupMeeting
 from association.groups.services.join_requests import ApplicantLink
 from association.groups.services.meeting_emails import MeetingAnswerLink
-from association.meetings.date_polls import DatePollLink
+from association.meetings.request_kinds import DatePollLink
 from association.membership import models as members
 from association.membership.confirmations.request_kinds import ConfirmationLink
 from association.membership.joining.services.applications import ApplicationLink

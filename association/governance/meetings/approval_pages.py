@@ -93,7 +93,7 @@ class ApprovalView(BaseApprovalView):
             "where": format_meeting_place(meeting),
             "form": ChangesForm(),
             "refusal": "",
-            "is_pending": approvals.get_pending_approvals().filter(pk=approval.pk).exists(),
+            "is_pending": approval.request_is_open and not approval.approved_at,
             "content_hash": approvals.get_content_hash(meeting, approval.subject),
             "decisions": approvals.get_decisions_to_carry_out(approval.person),
         }

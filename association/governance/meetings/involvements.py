@@ -1,14 +1,14 @@
-"""The meetings of the governing bodies: who sat in them, and whose approval or dates are awaited."""
+"""The meetings of the governing bodies: who sat in them, and whose approval is awaited."""
 
 from collections.abc import Sequence
 from typing import Any
 
 from django.db.models import BigIntegerField, Exists, F, OuterRef, Prefetch, Q, QuerySet, Subquery, Value
 from django.db.models.functions import Coalesce, TruncDate
-from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
+from association.correspondence.requests.involvement import RequestInvolvement
 from association.governance import year_facts
 from association.governance.meetings.convocation_document import format_participant
 from association.governance.meetings.outcomes import (
@@ -16,16 +16,14 @@ from association.governance.meetings.outcomes import (
     FollowRoll,
     KeepSignature,
     LapseProxy,
-    LeavePoll,
     MoveGuest,
     RemoveGuest,
-    WithdrawRequest,
+    WithdrawApproval,
 )
-from association.governance.meetings.resending import ResendApprovalRequest, ResendDatePoll
+from association.governance.meetings.request_kinds import ApprovalRequest
 from association.governance.models import (
     Answer,
     Approval,
-    Body,
     Mandate,
     Meeting,
     Participant,
@@ -41,24 +39,19 @@ from association.governance.qualifiers import (
 )
 from association.involvements.asking import Asking, Link, Period
 from association.involvements.columns import LastDate
-from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, PERSON_EVENTS, Change, EventKind
+from association.involvements.events import ALL_EVENTS, DEPARTURES, MOVES, Change, EventKind
 from association.involvements.qualifiers import WITHOUT_SITES, Choices, build_yes_no
 from association.involvements.registry import (
     Involvement,
-    Line,
     Reading,
     Sentence,
     Topic,
     declare_no_involvement,
     register,
 )
-from association.involvements.resending import on_new_address
 from association.involvements.sentences import add_parties, join_parts
 from association.involvements.year import Year, YearFacts
-from association.meetings.models import DatePollInvitee
-from association.people.models import User
 from cms.backoffice.display import Tone, link_to_record, status_tag
-from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import elide, french_date
 
 COMING_STATES = (Meeting.State.DRAFT, Meeting.State.CONVENED)
@@ -343,102 +336,35 @@ class Proxies(Involvement[Proxy]):
 
 
 @register
-class Approvals(Involvement[Approval]):
+class Approvals(RequestInvolvement[Approval]):
+    kind_class = ApprovalRequest
     code = "approval"
     label = "Validations et signatures"
     noun = "une demande de validation ou de signature"
-    current_words = "en attente"
+    past_values = {}
     qualifiers = (
         build_body_qualifier("meeting__body"),
         build_yes_no("agenda", "Objet", Q(subject=Approval.Subject.AGENDA), "Ordre du jour", "Procès-verbal"),
     )
-    model = Approval
-    permissions = (VIEW_MEETINGS,)
     topic = Topic.MEETINGS
-    person = ("person",)
-    start = "dated_at"
-    line = Line.OPEN
     position = 60
-    related = ("meeting__body",)
-    outcomes = {
-        EventKind.RETIREMENT: (WithdrawRequest(), KeepSignature()),
-        EventKind.DEATH: (WithdrawRequest(),),
-        **on_new_address(ResendApprovalRequest()),
+    own_outcomes = {
+        EventKind.RETIREMENT: (WithdrawApproval(), KeepSignature()),
+        EventKind.DEATH: (WithdrawApproval(),),
     }
-    unaffected_by = PERSON_EVENTS.difference(outcomes)
 
     def get_rows(self) -> QuerySet[Approval]:
         """Return the approvals that were given, and those that the meeting still awaits."""
-        is_agenda = Q(subject=Approval.Subject.AGENDA)
-        awaits_agenda = is_agenda & Q(meeting__state=Meeting.State.DRAFT)
-        awaits_signature = ~is_agenda & Q(meeting__state=Meeting.State.DRAFTED)
-        rows = Approval.objects.filter(Q(approved_at__isnull=False) | awaits_agenda | awaits_signature)
-        return rows.annotate(dated_at=Coalesce("approved_at", "requested_at"))
-
-    def get_current_filter(self) -> Q:
-        return Q(approved_at=None, comment="")
+        is_pending = self.kind.get_open_filter() & Q(withdrawn_on=None)
+        return super().get_rows().filter(Q(approved_at__isnull=False) | is_pending)
 
     def describe(self, row: Approval, reading: Reading) -> Sentence:
         meeting = format_html("{} du {}", describe_meeting(row.meeting), french_date(row.meeting.day))
-        if row.approved_at:
-            status = status_tag("Signé" if row.is_signature else "Validé", Tone.SUCCESS)
-        elif row.comment:
-            status = status_tag("Modification demandée", Tone.WARNING)
-        else:
-            status = status_tag("À signer" if row.is_signature else "À valider", Tone.WARNING)
+        status = status_tag(row.outcome, Tone.SUCCESS if row.approved_at else Tone.WARNING)
         return Sentence(format_html("{} : {}", row.get_subject_display(), meeting), status=status)
 
     def summarise(self, rows: Sequence[Approval], reading: Reading) -> list[str]:
         return [link_to_record(row.meeting, f"{row} ({row.meeting.body.short_name})") for row in rows]
-
-
-@register
-class DatePolls(Involvement[DatePollInvitee]):
-    """The polls under way. A poll is deleted once its date is chosen, so none is in the thread."""
-
-    code = "date_poll"
-    label = "Sondages de dates"
-    noun = "un sondage de dates"
-    qualifiers = (build_yes_no("answered", "Réponse", ~Q(answers={}), "Réponse reçue", "Aucune réponse"),)
-    model = DatePollInvitee
-    permissions = ("governance.change_body",)
-    topic = Topic.MEETINGS
-    person = ("person",)
-    line = Line.OPEN
-    position = 70
-    outcomes = {
-        **dict.fromkeys(DEPARTURES, (LeavePoll(),)),
-        **on_new_address(ResendDatePoll()),
-    }
-    unaffected_by = PERSON_EVENTS.difference(outcomes)
-
-    def filter_readable(self, rows: QuerySet[DatePollInvitee], user: User) -> QuerySet[DatePollInvitee]:
-        """Keep the polls of the bodies. That of a working group is read only by its leads, in Mon espace."""
-        return rows.filter(poll__in=Body.objects.values("date_poll"))
-
-    def get_current_filter(self) -> Q:
-        return Q(poll__expires_at__gt=timezone.now())
-
-    def prepare(self, rows: QuerySet[DatePollInvitee], reading: Reading) -> QuerySet[DatePollInvitee]:
-        bodies = Body.objects.filter(date_poll=OuterRef("poll"))
-        return rows.select_related("poll").annotate(body_id=Subquery(bodies.values("pk")[:1]))
-
-    def describe(self, row: DatePollInvitee, reading: Reading) -> Sentence:
-        if row.has_answered:
-            status = status_tag("Réponse reçue", Tone.SUCCESS)
-        else:
-            status = status_tag("Sans réponse", Tone.WARNING)
-        return Sentence(_link_to_poll(row, f"Sondage de dates : {row.poll}"), status=status)
-
-    def summarise(self, rows: Sequence[DatePollInvitee], reading: Reading) -> list[str]:
-        awaited = [row for row in rows if not row.has_answered]
-        return [
-            _link_to_poll(row, f"Sondage de dates sans réponse ({row.poll.owner_name})") for row in awaited
-        ]
-
-
-def _link_to_poll(row: Any, label: str) -> str:
-    return link_if_allowed(reverse("body:sondage", args=[row.body_id]), label) if row.body_id else label
 
 
 declare_no_involvement(

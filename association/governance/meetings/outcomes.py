@@ -1,13 +1,13 @@
-"""What the events of life do to coming meetings: rolls, guests, proxies, signatures and date polls."""
+"""What the events of life do to coming meetings: rolls, guests, proxies and signatures."""
 
 from __future__ import annotations
 
-from contextlib import suppress
 from typing import Any
 
 from django.db.models import QuerySet
 
-from association.governance.meetings.services import approvals, convocation, proxies
+from association.correspondence.requests.outcomes import WithdrawRequest
+from association.governance.meetings.services import convocation, proxies
 from association.governance.meetings.services.email_batches import send_convocations
 from association.governance.meetings.services.meeting_emails import get_meeting_recipients
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
@@ -16,9 +16,7 @@ from association.governance.meetings.services.withdrawn_invitations import get_o
 from association.governance.models import Answer, Approval, Meeting, Participant, Proxy
 from association.involvements.events import DEPARTURES, MOVES, Change, EventKind, Outcome, Undoing
 from association.involvements.outcomes import Follow, Keep
-from association.meetings import date_polls
 from association.meetings.emails import get_calendar_event
-from association.meetings.models import DatePollInvitee
 from cms.core.errors import BusinessRuleError
 from cms.mail.invitations import is_up_to_date
 
@@ -163,20 +161,16 @@ class LapseProxy(Outcome[Proxy]):
             proxies.check_can_revive(undoing.row)
 
 
-class WithdrawRequest(Outcome[Approval]):
-    code = "end"
+class WithdrawApproval(WithdrawRequest):
     label = "La demande est retirée"
 
-    def is_possible(self, row: Approval, change: Change) -> bool:
+    def is_possible(self, row: Any, change: Change) -> bool:
         return change.kind == EventKind.DEATH or not row.is_signature
 
-    def get_details(self, row: Approval, change: Change) -> list[str]:
+    def get_details(self, row: Any, change: Change) -> list[str]:
         if row.is_signature:
             return ["Faites signer le procès-verbal sur papier, puis joignez l’exemplaire signé."]
         return ["Soumettez l’ordre du jour à la nouvelle présidence, ou convoquez sans attendre."]
-
-    def apply(self, row: Approval, change: Change, user: Any) -> None:
-        approvals.withdraw_request(approval=row, user=user)
 
 
 class KeepSignature(Keep):
@@ -187,16 +181,3 @@ class KeepSignature(Keep):
 
     def get_details(self, row: Approval, change: Change) -> list[str]:
         return ["À défaut de signature en ligne, joignez l’exemplaire signé sur papier."]
-
-
-class LeavePoll(Outcome[DatePollInvitee]):
-    code = "end"
-    label = "Ne compte plus dans le sondage"
-
-    def apply(self, row: DatePollInvitee, change: Change, user: Any) -> None:
-        date_polls.remove_invitee(invitee=row)
-
-    def undo(self, undoing: Undoing) -> None:
-        """Restore the answers, unless the poll was closed since: nothing is then missing."""
-        with suppress(BusinessRuleError):
-            undoing.restore_rows()

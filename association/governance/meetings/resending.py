@@ -10,17 +10,14 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from association.governance.meetings.services import meeting_emails
-from association.governance.meetings.services.approvals import get_approver, request_approval
 from association.governance.meetings.services.attendance import get_open_presences
 from association.governance.meetings.services.meeting_state import is_over
 from association.governance.meetings.services.participants import can_represent
 from association.governance.meetings.services.voting_links import send_voting_links
-from association.governance.models import Answer, Approval, Mandate, Meeting, Participant
-from association.involvements.events import ALL_EVENTS, Change, EventKind
+from association.governance.models import Answer, Mandate, Meeting, Participant
+from association.involvements.events import ALL_EVENTS, EventKind
 from association.involvements.registry import Involvement, Reading, Sentence, Topic, register
 from association.involvements.resending import Resend, on_new_address
-from association.meetings.date_polls import email_invitee
-from association.meetings.models import DatePollInvitee
 from association.membership.models import Representative
 from association.people.models import Person
 from cms.backoffice.display import link_to_record
@@ -56,31 +53,6 @@ class ResendConvocation(Resend[Participant]):
 
 class ResendConsultation(ResendConvocation):
     subject = "son lien pour voter"
-
-
-class ResendApprovalRequest(Resend[Approval]):
-    subject = "son lien pour valider ou signer"
-    send_permissions = CHANGE_MEETINGS
-
-    def is_due(self, row: Approval, person: Person) -> bool:
-        return get_approver(row.meeting, row.subject) == person
-
-    def get_watched_rows(self, row: Approval, change: Change) -> list[QuerySet]:
-        return [Approval.objects.filter(pk=row.pk)]
-
-    def send(self, row: Approval, person: Person, user: Any) -> None:
-        request_approval(meeting=row.meeting, subject=row.subject, user=row.requested_by or user)
-
-
-class ResendDatePoll(Resend[DatePollInvitee]):
-    subject = "le sondage de dates"
-    send_permissions = ("governance.change_body",)
-
-    def is_due(self, row: DatePollInvitee, person: Person) -> bool:
-        return row.is_still_asked()
-
-    def send(self, row: DatePollInvitee, person: Person, user: Any) -> None:
-        email_invitee(row, row.poll.slots, "again")
 
 
 @register

@@ -1,4 +1,4 @@
-"""Actions on a group: create, suspend, resume, close, correct its creation date."""
+"""Actions on a group: create, poll for a date, suspend, resume, close, correct its creation date."""
 
 from typing import Any
 
@@ -6,15 +6,17 @@ from django import forms
 from django.urls import reverse
 
 from association.groups.join_forms import NameField
-from association.groups.models import StatusPeriod, WorkingGroup
+from association.groups.models import GroupMeeting, StatusPeriod, WorkingGroup
 from association.groups.rules.address_lists import parse_entry
 from association.groups.rules.periods import SOURCE_STATUSES, StatusAction
 from association.groups.services import groups
 from association.groups.services.colleagues import Colleague, find_email_owner
+from association.groups.services.date_polls import check_can_poll, plan_polled_meeting
 from association.groups.services.default_groups import create_default_groups
 from association.groups.services.groups import get_meetings_convened_from
 from association.groups.services.new_groups import publish_groups_section, set_up_group
 from association.meetings.backoffice import EmailReportMixin
+from association.meetings.date_poll_views import StaffDatePollView
 from association.meetings.schedule import format_meeting_time
 from association.people.rules.names import find_medical_title
 from cms.backoffice.fields import DatePickerField, LastDayField
@@ -253,4 +255,19 @@ class CorrectStartDateView(TransitionView):
         return {"start_on": self.object.periods.earliest("start_on").start_on}
 
 
-GROUP_ACTION_VIEWS = (ResumeGroupView, SuspendGroupView, CloseGroupView, CorrectStartDateView)
+class GroupDatePollView(StaffDatePollView):
+    audience = "Chaque membre du groupe"
+    guard = staticmethod(check_can_poll)
+    plan_meeting = staticmethod(plan_polled_meeting)
+
+    def get_meeting_url(self, meeting: GroupMeeting) -> str:
+        return reverse("groupmeeting:inspect", args=[meeting.pk])
+
+
+GROUP_ACTION_VIEWS = (
+    GroupDatePollView,
+    ResumeGroupView,
+    SuspendGroupView,
+    CloseGroupView,
+    CorrectStartDateView,
+)

@@ -52,6 +52,8 @@ def build_next_meeting_section(group: Any, user: User) -> FieldsSection:
         url = reverse("groupmeeting:add", query={"group": group.pk})
         offer = link("Préparer une réunion", url) if user.has_perm("groups.add_groupmeeting") else ""
         rows = [("Date", _stack("Aucune réunion n’est prévue", offer))]
+    if user.has_perm(group.poll_permission) and (poll := group.date_poll):
+        rows.append(("Sondage de dates", link(poll.title, poll.get_backoffice_url())))
     return FieldsSection("Prochaine réunion", rows)
 
 

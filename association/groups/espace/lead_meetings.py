@@ -15,10 +15,8 @@ from association.groups.espace.forms import (
     LeadAttendanceAction,
     LeadInviteAction,
 )
-from association.groups.espace.lead import LeadActionView, LeadFormView, get_lead_page_url
-from association.groups.models import GroupMeeting, WorkingGroup
-from association.groups.services import meetings
-from association.meetings.date_poll_views import DatePollMixin
+from association.groups.espace.lead import LeadActionView
+from association.groups.models import GroupMeeting
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.security.rate_limits import is_rate_limited
 
@@ -33,33 +31,6 @@ class PlanMeetingView(LeadActionView):
         message = super().perform(data | {"group": self.group})
         self.kwargs["meeting"] = self.form.meeting.pk
         return message
-
-
-class GroupDatePollView(DatePollMixin, LeadFormView):
-    """The date poll of a group. The chosen date becomes a draft meeting."""
-
-    template_name = "association/groups/espace/date_poll.html"
-
-    @property
-    def owner(self) -> WorkingGroup:
-        return self.group
-
-    def get_context_data(self, **kwargs):
-        return super().get_context_data(**kwargs) | {"page_title": "Sondage de dates"}
-
-    def propose_dates(self, form):
-        if is_rate_limited(self.request, "group_mailing"):
-            raise BusinessRuleError(MAILING_LIMIT_MESSAGE)
-        return super().propose_dates(form)
-
-    def get_people(self):
-        return [role.person for role in self.group.roles.active().excluding_guests().select_related("person")]
-
-    def plan_meeting(self, **fields):
-        if not fields["place"] and not fields["link"]:
-            fields["mode"] = GroupMeeting.Mode.MIXED
-        meeting = meetings.plan(group=self.group, user=self.request.user, **fields)
-        return get_lead_page_url(self.group, "prochaine", meeting.pk)
 
 
 class MeetingActionView(LeadActionView):

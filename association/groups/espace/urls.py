@@ -6,6 +6,7 @@ from association.groups.espace import (
     files,
     group_home,
     lead,
+    lead_date_poll,
     lead_meetings,
     lead_members,
     lead_messages,
@@ -30,7 +31,7 @@ lead_urls = [
     path("membres/", lead_members.AddMemberView.as_view(), name="lead_member"),
     path("membres/<int:pk>/fin/", lead_members.EndRoleView.as_view(), name="lead_member_end"),
     path("demandes/<int:pk>/", lead_members.AnswerJoinRequestView.as_view(), name="lead_join_request"),
-    path("sondage/", lead_meetings.GroupDatePollView.as_view(), name="lead_date_poll"),
+    path("sondage/", lead_date_poll.LeadDatePollView.as_view(), name="lead_date_poll"),
     path("reunions/", lead_meetings.PlanMeetingView.as_view(), name="lead_plan"),
     path("reunions/<int:meeting>/decisions/", lead_meetings.SaveMinutesView.as_view(), name="lead_record"),
     *(

@@ -1,5 +1,6 @@
 """Working groups, and the periods when they were active or suspended."""
 
+from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
@@ -56,6 +57,8 @@ class WorkingGroup(ShippedDataModel, DatePollOwner, GeneratedSlugModel):
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
     objects = WorkingGroupQuerySet.as_manager()
+    poll_permission = "groups.change_workinggroup"
+    poll_url_name = "group:sondage"
 
     class Meta:
         verbose_name = "groupe de travail"
@@ -78,8 +81,12 @@ class WorkingGroup(ShippedDataModel, DatePollOwner, GeneratedSlugModel):
                 {"tumour_site": "Choisissez la localisation pour laquelle l’orientation sera affichée."}
             )
 
-    def get_polled_terms(self) -> models.QuerySet:
-        return self.roles.all()
+    def get_polled_members(self) -> models.QuerySet:
+        return self.roles.active().excluding_guests()
+
+    @staticmethod
+    def get_polled_terms(poll: models.OuterRef) -> models.QuerySet:
+        return apps.get_model("groups.GroupRole").objects.filter(group__date_poll=poll)
 
 
 class StatusPeriod(Dated):

@@ -68,7 +68,7 @@ def _create_president_account(board, secretary):
         for meeting in Meeting.objects.filter(state=state):
             if get_approver(meeting, subject) == president:
                 meeting.approvals.create(
-                    subject=subject, person=president, requested_by=secretary, requested_at=timezone.now()
+                    subject=subject, person=president, requested_by=secretary, sent_at=timezone.now()
                 )
     Meeting.objects.filter(state=Meeting.State.APPROVED).update(minutes_sent_at=F("minutes_drafted_at"))
 

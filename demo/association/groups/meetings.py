@@ -81,8 +81,15 @@ def _open_date_poll(group):
     members = sorted({role.person_id for role in group.roles.active().excluding_guests()})
     answers = cycle([("yes", "yes", "no"), ("no", "yes", "if_needed"), ("if_needed", "yes", "yes"), ()])
     keys = [slot.key for slot in poll.slots]
+    sent_at = timezone.now() - timedelta(days=3)
     for person_id, given in zip(members, answers, strict=False):
-        poll.invitees.create(person_id=person_id, answers=dict(zip(keys, given, strict=False)))
+        poll.invitees.create(
+            person_id=person_id,
+            answers=dict(zip(keys, given, strict=False)),
+            asked_on=timezone.localdate(sent_at),
+            sent_at=sent_at,
+            answered_at=sent_at if given else None,
+        )
 
 
 def _get_groups():

@@ -9,8 +9,6 @@ from django.utils.html import strip_tags
 from association.governance.models import Mandate
 from association.involvements.registry import Line
 from association.involvements.story import Story
-from association.meetings.models import DatePoll
-from association.meetings.schedule import Slot
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from tests import factories
@@ -185,22 +183,9 @@ def test_decision_is_owed_until_carried_out_and_a_confidential_text_is_not_quote
 def test_approval_is_awaited_only_while_it_can_be_given(board, secretary):
     president = scenes.create_person("Petit")
     meeting = scenes.create_meeting(board, "draft", in_days=30)
-    approval = meeting.approvals.create(subject="agenda", person=president, requested_at=timezone.now())
+    approval = meeting.approvals.create(subject="agenda", person=president, sent_at=timezone.now())
     assert get_line(president, secretary, Line.OPEN) == [f"Ordre du jour à valider ({board.short_name})"]
     scenes.update(meeting, state="convened")
     assert get_line(president, secretary, Line.OPEN) == []
-    scenes.update(approval, approved_at=timezone.now())
+    scenes.update(approval, answered_at=timezone.now(), approved_at=timezone.now())
     assert read(get_told(president, secretary, "approval")) == ["Validé"]
-
-
-def test_staff_read_the_date_poll_of_a_body_but_not_that_of_a_group(board, secretary):
-    person = scenes.create_person("Petit")
-    slot = Slot(**scenes.get_times(20))
-    for owner in (factories.create_working_group(), board):
-        poll = DatePoll.objects.create(title="Rentrée", owner_name=str(owner), slots=[slot])
-        scenes.update(owner, date_poll=poll)
-        invitee = poll.invitees.create(person=person)
-    assert get_line(person, secretary, Line.OPEN) == [f"Sondage de dates sans réponse ({board})"]
-    scenes.update(invitee, answers={slot.key: "yes"})
-    assert get_line(person, secretary, Line.OPEN) == []
-    assert read(get_held(person, secretary, "date_poll")) == ["Réponse reçue"]

@@ -60,10 +60,10 @@ def test_ordinary_meeting_costs_a_silent_member_three_emails(workspace, client, 
 
     starts = [timezone.now() + timedelta(days=days) for days in (12, 13)]
     slots = [Slot(start, start + timedelta(hours=2)) for start in starts]
-    date_polls.open_poll(owner=group, title="Bilan", slots=slots, people=[person])
+    date_polls.open_poll(owner=group, title="Bilan", slots=slots)
     wait(3)
     group.refresh_from_db()
-    date_polls.close_poll(owner=group)
+    group.date_poll.delete()
     meeting = factories.create_group_meeting(group, starts_at=starts[0])
     deposit("Note")
     wait(1)

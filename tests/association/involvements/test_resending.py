@@ -3,15 +3,12 @@
 from datetime import timedelta
 
 import pytest
-from django.utils import timezone
 
 from association.governance.meetings.services.meeting_emails import ConvocationLink
 from association.involvements.events import EventKind
 from association.involvements.resending import find_resend, send_again
 from association.involvements.story import Story
 from association.life_events.plans import plan_event
-from association.meetings.date_polls import DatePollLink, get_results
-from association.meetings.models import DatePoll
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from tests.association.governance.convocation_helpers import get_emailed_link
@@ -81,25 +78,3 @@ def test_row_is_sent_again_each_time_by_those_who_manage_it():
             send_again(resend=resend, row=invitee, person=person, user=story.reading.user)
         assert effects.emails == [("groups.convocation", person.preferred_email)]
         assert effects.actions == ["people.resend"]
-
-
-def test_link_of_a_date_poll_ends_with_the_role():
-    group = create_convened_meeting("Aubry").group
-    group.date_poll = DatePoll.objects.create(title="Printemps", dates=[], expires_at=timezone.now())
-    group.save()
-    role = group.roles.get(person__last_name="Aubry")
-    token = DatePollLink(group.date_poll.invitees.create(person=role.person)).token
-    assert DatePollLink.load(token)
-    group.roles.filter(pk=role.pk).update(end_on=today())
-    assert DatePollLink.load(token) is None
-
-
-def test_link_of_a_date_poll_ends_with_a_role_that_was_given_by_mistake():
-    group = create_convened_meeting("Aubry").group
-    group.date_poll = DatePoll.objects.create(title="Printemps", dates=[], expires_at=timezone.now())
-    group.save()
-    role = group.roles.get(person__last_name="Aubry")
-    token = DatePollLink(group.date_poll.invitees.create(person=role.person)).token
-    role.delete()
-    assert DatePollLink.load(token) is None
-    assert get_results(group.date_poll).unavailable == []

@@ -9,9 +9,8 @@ from django.urls import reverse
 
 from association.governance.bodies.services.proposed_bodies import create_default_bodies
 from association.governance.models import Body, Mandate, Meeting, Seat
-from association.meetings import date_polls
-from association.meetings.date_polls import DatePollLink
 from association.meetings.models import DatePoll, DatePollInvitee
+from association.meetings.request_kinds import DatePollLink
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
@@ -53,9 +52,8 @@ def test_poll_is_sent_once_answered_and_turned_into_one_meeting(post, client):
     first, second = get_keys()
     assert "Choisissez parmi" in get_html(client.post(link, {first: "7"}))
     client.post(link, {first: "no", second: "if_needed"})
-    post("remind")
     page = post("remind")
-    assert [emails.filter(address__startswith=name).count() for name in ("anne", "marc")] == [1, 2]
+    assert "un e-mail aujourd’hui" in get_html(page)
     assert page.context["form"]["slot"].initial == second
     assert "0 oui, 1 si besoin" in " ".join(get_html(page).split())
     for _ in range(2):
@@ -74,28 +72,28 @@ def test_invalid_dates_open_no_poll(post):
     assert not DatePoll.objects.exists()
 
 
-def test_poll_gains_and_loses_dates_and_keeps_its_answers(post):
+def test_poll_gains_and_loses_dates_and_is_cancelled(post):
     post("open")
-    first, second = get_keys()
-    anne = DatePollInvitee.objects.get(person__first_name="Anne")
-    date_polls.record_answer(invitee=anne, answers={first: "no", second: "yes"})
-    emails = Message.objects.filter(address="anne@essais.invalid")
-
-    assert "déjà passée" in get_html(post("open", "?ajouter", day_1=in_days(-1)))
-    post("open", "?ajouter", day_1=in_days(30), day_2=in_days(50))
-    assert "déjà proposées" in get_html(post("open", "?ajouter", day_1=in_days(30), day_2=""))
-    assert ["nouvelles dates" in email.subject for email in emails.order_by("pk")] == [False, True]
-    results = post("", withdraw=first).context["results"]
-    assert [day.available for day in results.dates] == [[], [anne.person], []]
-    assert anne.person in results.unanswered
-    assert DatePoll.objects.get().expires_at.date() == in_days(50)
-
-    results = post("open", "?ajouter").context["results"]
-    assert (len(results.dates), emails.count()) == (4, 2), "She had already answered for the restored date."
-    for key in get_keys():
-        page = post("", withdraw=key)
-    assert "entre 1 et 20 dates" in get_html(page)
+    post("open", "?ajouter", day_1=in_days(30), day_2="")
+    assert len(post("", withdraw=get_keys()[0]).context["results"].dates) == 2
     assert "supprimé" in get_html(post("close"))
+
+
+def test_staff_run_the_poll_of_a_group_and_note_an_answer(staff_client):
+    group = factories.create_working_group()
+    factories.create_group_role(group, factories.create_person(email="anne@essais.invalid"))
+    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    url = reverse("group:sondage", args=[group.pk])
+    dates = {"day_1": in_days(40), "begins_1": "18:00", "ends_1": "19:00", "day_2": in_days(41)}
+    client.post(url, {"action": "open", "title": "Bilan"} | dates)
+    first, second = get_keys()
+
+    note_url = reverse("requests:note", args=["sondage", DatePollInvitee.objects.get().pk])
+    page = client.post(note_url, {first: "no", second: "yes", "noted_on": in_days(0)}, follow=True)
+    assert page.context["form"]["slot"].initial == second
+    response = client.post(url, {"action": "choose", "slot": second})
+
+    assert response.url == reverse("groupmeeting:inspect", args=[group.meetings.get().pk])
 
 
 def test_answers_of_version_1_0_are_named_by_their_date():

@@ -201,7 +201,7 @@ def give_seats(cast):
     request_details(cast.doctor, cast.user)
     create_row("governance.PrefectureDeclaration", declared_on=days_from_today(-80))
     slots = [Slot(**scenes.get_times(days)) for days in (20, 21)]
-    open_poll(owner=board, title="Rentrée", slots=slots, people=[cast.doctor])
+    open_poll(owner=board, title="Rentrée", slots=slots)
 
 
 def give_meetings(cast):
@@ -228,7 +228,7 @@ def give_meetings(cast):
     scenes.add_text(scenes.add_item(past), state="adopted", owner=doctor, decided_at=past.closed_at)
     draft = scenes.create_meeting(board, "draft", in_days=40)
     for meeting, subject in ((draft, "agenda"), (past, "minutes")):
-        meeting.approvals.create(subject=subject, person=doctor, requested_at=factories.now())
+        meeting.approvals.create(subject=subject, person=doctor, sent_at=factories.now())
 
 
 def give_groups(cast):

@@ -47,7 +47,7 @@ def populate(canary):
     create_delegate()
     for state, subject in ((State.DRAFT, "agenda"), (State.DRAFTED, "minutes")):
         get_meeting(state).approvals.create(
-            subject=subject, person=get_convened_participant().person, requested_at=factories.now()
+            subject=subject, person=get_convened_participant().person, sent_at=factories.now()
         )
     create_votes(get_meeting(State.OPEN))
     create_register_entry(get_meeting(State.APPROVED), canary)

@@ -436,7 +436,7 @@ def create_meetings():
     convene(meeting=factories.create_group_meeting(group))
     starts = [factories.now() + timedelta(days=days) for days in (20, 21)]
     slots = [Slot(start, start + timedelta(hours=1)) for start in starts]
-    open_poll(owner=group, title=f"{CANARY} sondage", slots=slots, people=[group.roles.get().person])
+    open_poll(owner=group, title=f"{CANARY} sondage", slots=slots)
     held = factories.create_group_meeting(group, in_days=-10)
     take_attendance(meeting=held, presences={}, added=[(factories.create_person(), "on_site")])
     save_summary(meeting=held, summary=f"{CANARY} compte rendu")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.db.models import Exists, F, OuterRef
 from django.urls import path, reverse
@@ -34,12 +34,12 @@ from association.governance.bodies.services.seats import (
     get_term_conversions,
 )
 from association.governance.mail_audiences import BODY_MEMBERS
-from association.governance.models import Body, Mandate, RuleSet, Seat
+from association.governance.models import Body, Mandate, Meeting, RuleSet, Seat
 from association.governance.status_tones import (
     get_meeting_tone,
 )
 from association.governance.votes.services.usual_votes import plan_meeting_with_votes
-from association.meetings.date_poll_views import DatePollMixin
+from association.meetings.date_poll_views import StaffDatePollView
 from association.membership.models import College
 from cms.backoffice.display import link_to_record, status_tag
 from cms.backoffice.transitions import ActionView, TransitionView
@@ -276,35 +276,12 @@ class ConvertTermsView(TransitionView):
         return super().get_context_data(**kwargs) | {"rows": rows}
 
 
-class BodyDatePollView(DatePollMixin, TransitionView):
-    """The date poll of a body that has seats. The chosen date becomes a draft meeting."""
-
-    slug = "sondage"
-    label = "Sondage de dates"
-    icon = "calendar-alt"
-    template_name = "association/governance/bodies/backoffice/date_poll.html"
-
+class BodyDatePollView(StaffDatePollView):
+    audience = "Chaque titulaire d’un siège"
     guard = staticmethod(check_takes_seats)
 
-    @property
-    def owner(self) -> Body:
-        return self.object
-
-    def get_consequences(self):
-        if self.results:
-            return ["La date retenue devient une séance en préparation, que vous convoquerez ensuite."]
-        return [
-            "Chaque titulaire d’un siège reçoit un e-mail pour indiquer ses disponibilités.",
-            "Une date sans horaire reprend celui de la précédente.",
-        ]
-
-    def get_people(self):
-        holders = Mandate.objects.active().filter(seat__body=self.object, kind=Mandate.Kind.HOLDER)
-        return [mandate.person for mandate in holders.select_related("person")]
-
-    def plan_meeting(self, **fields):
-        meeting = plan_meeting_with_votes(body=self.object, user=self.request.user, **fields)
-        return reverse("meeting:inspect", args=[meeting.pk])
+    def plan_meeting(self, body: Body, **fields: Any) -> Meeting:
+        return plan_meeting_with_votes(body=body, **fields)
 
 
 BODY_ACTION_VIEWS = (CreateSeatsView, ConvertTermsView, AppointView, BodyDatePollView)

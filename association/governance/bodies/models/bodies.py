@@ -74,6 +74,8 @@ class Body(DatePollOwner, GeneratedSlugModel):
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
     objects = BodyQuerySet.as_manager()
+    poll_permission = "governance.change_body"
+    poll_url_name = "body:sondage"
 
     class Meta:
         verbose_name = "instance"
@@ -99,8 +101,12 @@ class Body(DatePollOwner, GeneratedSlugModel):
     def get_backoffice_url(self) -> str:
         return reverse("body:inspect", args=[self.pk])
 
-    def get_polled_terms(self) -> models.QuerySet:
-        return Mandate.objects.filter(seat__body=self)
+    def get_polled_members(self) -> models.QuerySet:
+        return Mandate.objects.active().filter(seat__body=self, kind=Mandate.Kind.HOLDER)
+
+    @staticmethod
+    def get_polled_terms(poll: models.OuterRef) -> models.QuerySet:
+        return Mandate.objects.filter(seat__body__date_poll=poll)
 
 
 class Seat(Dated):

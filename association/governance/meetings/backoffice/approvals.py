@@ -20,11 +20,16 @@ from association.governance.meetings.minutes_document import build_minutes
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import approvals, minutes, minutes_distribution, past_meetings
 from association.governance.meetings.services.meeting_state import check_action_allowed
-from association.governance.meetings.services.minutes_approval import get_minutes_left_by_vote
+from association.governance.meetings.services.minutes_approval import (
+    SIGNATURE_SUBJECTS,
+    get_minutes_left_by_vote,
+)
 from association.governance.models import Approval, Meeting
-from association.people.models import Person
+from association.people.models import Person, User
 from cms.backoffice.views.inspection import Notice
 from cms.core.french import add_article, elide, french_date
+from cms.requests.backoffice.section import RequestsSection
+from cms.requests.kinds import get_kind
 
 Subject = Approval.Subject
 VOTED_MESSAGE = (
@@ -38,13 +43,19 @@ SENT_WHEN_SIGNED_MESSAGE = (
 
 def get_approval_notices(meeting: Meeting) -> list[Notice]:
     """Return a notice about each answer that was asked for, while the agenda or the minutes can change."""
-    subjects = {State.DRAFT: [Subject.AGENDA], State.DRAFTED: approvals.SIGNATURE_SUBJECTS}.get(
-        meeting.state, []
-    )
-    rows = meeting.approvals.filter(subject__in=subjects).select_related("person")
+    subjects = {State.DRAFT: [Subject.AGENDA], State.DRAFTED: SIGNATURE_SUBJECTS}.get(meeting.state, [])
+    rows = meeting.approvals.filter(subject__in=subjects, withdrawn_on=None).select_related("person")
     if refusal := approvals.get_signature_refusal(meeting):
-        return [Notice(refusal), *(_make_notice(row) for row in rows if row.approved_at or row.comment)]
+        return [Notice(refusal), *(_make_notice(row) for row in rows if row.answered_at)]
     return list(map(_make_notice, rows))
+
+
+def build_approval_sections(meeting: Meeting, user: User) -> list[RequestsSection]:
+    """Return the follow-up of the requests, while one of them may still be answered."""
+    kind = get_kind(Approval)
+    if not kind.get_rows(meeting).filter(kind.get_open_filter(), answered_at=None).exists():
+        return []
+    return [RequestsSection(kind, meeting, user, heading="Validation et signatures")]
 
 
 def get_vote_notices(meeting: Meeting) -> list[Notice]:
@@ -66,7 +77,7 @@ def _make_notice(approval: Approval) -> Notice:
     if approval.comment:
         return Notice(f"{approval.person} demande une modification : « {approval.comment} »")
     if approval.approved_at is None:
-        since = french_date(approval.requested_at)
+        since = french_date(approval.asked_on)
         return Notice(f"{approval} : en attente {elide('de', approval.person)} depuis le {since}.", "info")
     text = f"{approval.get_subject_display()} {approval.statement[0].lower()}{approval.statement[1:]}"
     if approvals.is_up_to_date(approval):

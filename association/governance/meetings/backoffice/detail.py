@@ -12,7 +12,11 @@ from django.utils.safestring import mark_safe
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.governance.meetings.backoffice.agenda import format_agenda_duration
-from association.governance.meetings.backoffice.approvals import get_approval_notices, get_vote_notices
+from association.governance.meetings.backoffice.approvals import (
+    build_approval_sections,
+    get_approval_notices,
+    get_vote_notices,
+)
 from association.governance.meetings.backoffice.convening import (
     RemindParticipantsView,
     UpdateParticipantsView,
@@ -207,6 +211,7 @@ class MeetingInspectView(RecordInspectView):
         roll = self.roll
         sections = [
             *self.get_quorum_sections(),
+            *build_approval_sections(self.object, self.request.user),
             self.build_fields_section(
                 "Séance",
                 [

@@ -194,7 +194,9 @@ class MeetingSteps:
             return Step("Signatures", "Signé", True)
         if get_signature_refusal(meeting):
             return Step("Signatures", "À recueillir sur papier", False, self.get_action("exemplaire-signe"))
-        requests = meeting.approvals.filter(subject__in=SIGNATURE_SUBJECTS, approved_at=None, comment="")
+        requests = meeting.approvals.filter(
+            subject__in=SIGNATURE_SUBJECTS, answered_at=None, withdrawn_on=None
+        )
         own_signature = self.get_action("signer")
         if requests.exists():
             return Step("Signatures", "Demandées", False, own_signature, can_wait=not own_signature)

@@ -6,9 +6,10 @@ from association.governance.meetings.models.meetings import Meeting
 from association.people.models import Person
 from cms.core.account_field import account_field
 from cms.core.french import add_article, french_date, french_time
+from cms.requests.models import DatedRequest
 
 
-class Approval(models.Model):
+class Approval(DatedRequest):
     """A request to approve the agenda of a meeting or to sign its minutes, with the answer.
 
     The signature is a simple electronic signature (eIDAS regulation, article 3): the signer is identified by
@@ -32,18 +33,19 @@ class Approval(models.Model):
         verbose_name="personne",
     )
     requested_by = account_field(verbose_name=None)
-    requested_at = models.DateTimeField("demandé le")
+    #: The time that the minutes and the register print. `answered_at` is also set by a request for changes,
+    #: and the services of `cms.requests` may clear it.
     approved_at = models.DateTimeField("validé ou signé le", null=True, blank=True)
     #: The person's name when they approved, which later changes to their record do not alter.
     name = models.CharField("nom", max_length=150, blank=True)
-    #: The hash of what the person approved.
+    #: The hash of what the person was sent, then of what they approved.
     content_hash = models.CharField(max_length=64, blank=True)
     comment = models.TextField("modification demandée", max_length=2000, blank=True)
 
     class Meta:
         verbose_name = "validation par la présidence"
         verbose_name_plural = "validations par la présidence"
-        ordering = ["requested_at", "id"]
+        ordering = ["asked_on", "id"]
         constraints = [models.UniqueConstraint(fields=["meeting", "subject"], name="approval_once_a_subject")]
 
     def __str__(self) -> str:
@@ -52,6 +54,14 @@ class Approval(models.Model):
     @property
     def is_signature(self) -> bool:
         return self.subject != self.Subject.AGENDA
+
+    @property
+    def outcome(self) -> str:
+        if self.approved_at:
+            return "Signé" if self.is_signature else "Validé"
+        if self.comment:
+            return "Modification demandée"
+        return "À signer" if self.is_signature else "À valider"
 
     @property
     def statement(self) -> str:

@@ -9,7 +9,6 @@ from typing import cast
 from django.conf import settings
 from django.db import transaction
 from django.db.models import Exists, Q, QuerySet
-from django.utils import timezone
 
 from association.governance.bodies.signatories import (
     NETWORK_BODY_KINDS,
@@ -27,7 +26,6 @@ from association.governance.meetings.services.meeting_state import (
     log_meeting_action,
 )
 from association.governance.meetings.services.minutes_approval import (
-    SIGNATURE_SUBJECTS,
     register_if_complete,
     replace_minutes_file,
 )
@@ -39,10 +37,12 @@ from association.governance.meetings.services.minutes_distribution import (
 from association.governance.meetings.services.officers import get_possible_chairs
 from association.governance.models import Approval, Meeting, Officer, Resolution, Seat
 from association.people.models import Person, User
+from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.french import elide
-from cms.links.tokens import PersonalLink
 from cms.mail.services import queue_email
+from cms.requests import services as requests
+from cms.requests.kinds import RequestLink, get_kind
 
 Subject = Approval.Subject
 #: Each subject can be approved in the states that allow this action.
@@ -53,30 +53,16 @@ SUBJECT_ACTIONS: dict[str, MeetingAction] = {
 }
 
 
-class ApprovalLink(PersonalLink[Approval]):
+class ApprovalLink(RequestLink[Approval]):
     """The link with which the president approves an agenda, or the chair or secretary signs the minutes."""
 
+    model = Approval
     purpose = "governance.approval"
     url_name = "governance_approval"
     max_age = timedelta(days=90)
 
-    @classmethod
-    def get_queryset(cls) -> QuerySet[Approval]:
-        return Approval.objects.select_related("person", "meeting__body", "meeting__rule_set")
-
     def get_recipient(self) -> Person:
         return cast(Person, self.target.person)
-
-    def is_valid(self) -> bool:
-        return self.target.person == get_approver(self.target.meeting, self.target.subject)
-
-
-def get_pending_approvals() -> QuerySet[Approval]:
-    """Return the requests that can still be approved."""
-    is_current = Q(subject=Subject.AGENDA, meeting__state=Meeting.State.DRAFT) | Q(
-        subject__in=SIGNATURE_SUBJECTS, meeting__state=Meeting.State.DRAFTED
-    )
-    return ApprovalLink.get_queryset().filter(is_current, approved_at=None)
 
 
 def get_approver(meeting: Meeting, subject: str) -> Person | None:
@@ -98,6 +84,17 @@ def get_approver(meeting: Meeting, subject: str) -> Person | None:
     president = meeting.president or get_president(meeting.body, meeting.day)
     people = [*(presence.person for presence in presences), president]
     return next((person for person in people if person and person.formal_name == chair), None)
+
+
+def is_for_approver(approval: Approval) -> bool:
+    return approval.person == get_approver(approval.meeting, approval.subject)
+
+
+def can_be_approved(approval: Approval) -> bool:
+    """Return whether the person of an unanswered request can still approve through its link."""
+    if approval.person is None or approval.person.has_died or not is_for_approver(approval):
+        return False
+    return not (approval.is_signature and get_signature_refusal(approval.meeting))
 
 
 def get_decisions_to_carry_out(person: Person) -> QuerySet[Resolution]:
@@ -204,7 +201,7 @@ def sign_as_secretary(*, meeting: Meeting, content_hash: str, user: User) -> Mee
             "joindre l’exemplaire signé sur papier."
         )
     meeting.approvals.filter(subject=Subject.SECRETARY).delete()
-    approval = Approval(meeting=meeting, subject=Subject.SECRETARY, requested_at=timezone.now())
+    approval = Approval(meeting=meeting, subject=Subject.SECRETARY)
     _record_approval(approval, f"{meeting.secretary[:130]} (équipe du réseau)", content_hash, user)
     return meeting
 
@@ -232,30 +229,22 @@ def request_approval(*, meeting: Meeting, subject: str, user: User | None = None
     former = meeting.approvals.filter(subject=subject).first()
     if former and is_up_to_date(former):
         raise BusinessRuleError(f"{former.statement} : il n’a pas changé depuis.")
-    is_repeated = former and not (former.comment or former.approved_at)
-    values: dict = {"person": person, "requested_by": user, "approved_at": None, "comment": "", "name": ""}
-    values["requested_at"] = former.requested_at if former and is_repeated else timezone.now()
-    approval, _ = meeting.approvals.update_or_create(subject=subject, defaults=values)
-    occasion = f"{approval.requested_at.timestamp()}:{timezone.localdate()}"
-    queue_email(
-        kind="governance.approval_request",
-        to=person.preferred_email,
-        template="association/governance/meetings/emails/approval_request.html",
-        context=get_meeting_email_context(meeting)
-        | {"approval": approval, "person": person, "link": ApprovalLink(approval).url},
-        recipient=person,
-        key=f"approval:{approval.pk}:{person.pk}:{occasion}:{get_content_hash(meeting, subject)}",
-    )
+    kind = get_kind(Approval)
+    content_hash = get_content_hash(meeting, subject)
+    values: dict = {"person": person, "requested_by": user, "content_hash": content_hash}
+    if former is None:
+        approval = Approval(meeting=meeting, subject=subject, **values)
+        requests.ask(kind=kind, campaign=meeting, requests=[approval], user=user)
+    else:
+        is_repeated = former.person == person and not (former.answered_at or former.withdrawn_on)
+        if is_repeated and former.sent_on == today() and former.content_hash == content_hash:
+            return former
+        if not is_repeated:
+            values |= {"asked_on": today(), "due_on": None, "approved_at": None, "comment": "", "name": ""}
+        meeting.approvals.filter(pk=former.pk).update(**values)
+        requests.ask_again(kind=kind, campaign=meeting, requests=[former], user=user)
     log_meeting_action(meeting, f"governance.request_{subject}_approval", user)
-    return approval
-
-
-@transaction.atomic
-def withdraw_request(*, approval: Approval, user: User | None = None) -> None:
-    """Delete a request that has not been answered, which ends its link. Nobody is e-mailed."""
-    meeting = lock_meeting(approval.meeting)
-    meeting.approvals.filter(pk=approval.pk, approved_at=None).delete()
-    log_meeting_action(meeting, "governance.withdraw_approval_request", user)
+    return meeting.approvals.get(subject=subject)
 
 
 @transaction.atomic
@@ -281,7 +270,8 @@ def _record_approval(approval: Approval, name: str, content_hash: str, user: Use
     meeting = approval.meeting
     if content_hash != get_content_hash(meeting, approval.subject):
         raise BusinessRuleError("Ce texte vient d’être modifié. Relisez-le avant de confirmer.")
-    approval.approved_at = timezone.now()
+    requests.set_answered(approval)
+    approval.approved_at = approval.answered_at
     approval.name = name
     approval.content_hash = content_hash
     approval.comment = ""
@@ -323,16 +313,19 @@ def request_changes(*, approval: Approval, comment: str, user: User | None = Non
         raise BusinessRuleError("Indiquez ce qu’il faut modifier.")
     if comment != approval.comment:
         approval.comment = comment
-        approval.save(update_fields=["comment"])
+        requests.set_answered(approval)
+        approval.save()
         log_meeting_action(approval.meeting, "governance.request_changes", user)
         _notify_requester(approval)
 
 
 def _lock_approval(approval: Approval) -> Approval:
     """Lock the meeting and reload the request, which must still be addressed to the person who presides."""
-    meeting = lock_meeting(approval.meeting, SUBJECT_ACTIONS[approval.subject])
-    current = meeting.approvals.get(pk=approval.pk)
-    if not approval.person == current.person == get_approver(meeting, current.subject):
+    current = requests.lock_request(approval)
+    if current.withdrawn_on or not current.request_is_open:
+        raise BusinessRuleError(requests.WITHDRAWN_MESSAGE)
+    check_action_allowed(current.meeting, SUBJECT_ACTIONS[current.subject])
+    if approval.person != current.person or not is_for_approver(current):
         raise BusinessRuleError(
             "Une autre personne assure désormais la présidence ou le secrétariat : c’est à elle de répondre."
         )

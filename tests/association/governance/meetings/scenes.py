@@ -344,7 +344,7 @@ def add_signatures(meeting, *subjects):
     names = {"minutes": meeting.chair, "secretary": meeting.secretary}
     for subject in subjects or names:
         now = timezone.now()
-        meeting.approvals.create(subject=subject, name=names[subject], requested_at=now, approved_at=now)
+        meeting.approvals.create(subject=subject, name=names[subject], answered_at=now, approved_at=now)
     return update(meeting, signed_hash=meeting.minutes_hash)
 
 

@@ -2,7 +2,7 @@
 
 from django.utils import timezone
 
-from association.governance.meetings.services import approvals, convocation, proxies
+from association.governance.meetings.services import convocation, proxies
 from association.governance.meetings.services.email_batches import send_convocations
 from association.governance.meetings.services.rescheduling import move_meeting
 from association.governance.meetings.services.roll_updates import update_roll
@@ -143,7 +143,7 @@ def test_a_retirement_withdraws_what_was_awaited_and_its_undo_restores_it(board)
     poll.save()
     poll.invitees.create(person=person)
     draft = scenes.create_meeting(board.body, "draft", in_days=30)
-    draft.approvals.create(subject="agenda", person=person, requested_at=timezone.now())
+    draft.approvals.create(subject="agenda", person=person, sent_at=timezone.now())
     item = scenes.add_item(draft)
     decision = scenes.add_text(item, state="adopted", owner=person)
     election = scenes.add_text(item, kind="election")
@@ -155,7 +155,7 @@ def test_a_retirement_withdraws_what_was_awaited_and_its_undo_restores_it(board)
         held = (
             person.convocations.filter(answers__isnull=False),
             poll.invitees,
-            draft.approvals,
+            draft.approvals.filter(withdrawn_on=None),
             person.candidacies.filter(withdrawn=False),
             person.candidacies_as_deputy,
             item.resolutions.filter(pk=decision.pk, owner=person),
@@ -169,20 +169,17 @@ def test_a_retirement_withdraws_what_was_awaited_and_its_undo_restores_it(board)
     assert count() == [1] * 6
 
 
-def test_requests_polls_and_candidacies_change_without_an_e_mail(board, petit, albi):
-    approval = board.approvals.create(subject="agenda", person=petit.person, requested_at=timezone.now())
+def test_polls_and_candidacies_change_without_an_e_mail(board, petit, albi):
     poll = DatePoll.objects.create(dates=[], expires_at=timezone.now())
     election = scenes.add_text(scenes.add_item(board), kind="election")
     election.seats.add(petit.seat)
     candidate = election.candidates.create(person=petit.person)
 
     with record_effects() as effects:
-        approvals.withdraw_request(approval=approval)
         date_polls.remove_invitee(invitee=poll.invitees.create(person=petit.person))
         change_candidacy(candidate=candidate, organisation=albi.organisation, deputy=None)
 
-    assert effects.actions == actions("withdraw_approval_request", "change_candidacy", "change_candidacy")
+    assert effects.actions == actions("change_candidacy", "change_candidacy")
     assert effects.emails == []
-    assert not board.approvals.exists()
     assert not poll.invitees.exists()
     assert reload(candidate).organisation_name == "CH Albi"

@@ -8,8 +8,12 @@ from django.utils import timezone
 from association.governance.meetings.backoffice.approvals import get_approval_notices
 from association.governance.meetings.services import approvals, minutes
 from association.governance.meetings.services.approvals import ApprovalLink
+from association.governance.models import Approval
 from cms.core.dated import today
 from cms.core.errors import get_refusal
+from cms.requests import services as requests
+from cms.requests.kinds import get_kind
+from cms.requests.sending import send_due_emails
 from tests import factories
 from tests.association.governance.meetings.scenes import (
     actions,
@@ -43,7 +47,10 @@ def draft(board):
 
 def add_request(meeting, subject, **fields):
     person = get_member(meeting, "Roux" if subject == "secretary" else "Petit").person
-    return meeting.approvals.create(subject=subject, person=person, requested_at=timezone.now(), **fields)
+    answered_at = timezone.now() if {"comment", "approved_at"} & set(fields) else None
+    return meeting.approvals.create(
+        subject=subject, person=person, sent_at=timezone.now(), answered_at=answered_at, **fields
+    )
 
 
 def approve(approval):
@@ -75,7 +82,7 @@ def test_the_president_is_asked_once_a_day_unless_the_agenda_changes(draft, peti
 
     assert draft.approvals.get(subject="agenda").person == petit.person
     assert (first.actions, first.emails) == (
-        actions("request_agenda_approval"),
+        ["requests.ask", *actions("request_agenda_approval")],
         emails(approval_request="Petit"),
     )
     assert (repeated.emails, changed.emails) == ([], emails(approval_request="Petit"))
@@ -83,13 +90,13 @@ def test_the_president_is_asked_once_a_day_unless_the_agenda_changes(draft, peti
 
 @pytest.mark.parametrize("answer", [{"comment": "Ajoutez le bail."}, {"approved_at": noon_in_days(-1)}])
 def test_a_request_that_was_answered_starts_afresh(draft, answer):
-    former = add_request(draft, "agenda", **answer)
+    add_request(draft, "agenda", asked_on=days_from_today(-3), **answer)
 
     ask_president(draft)
 
     request = draft.approvals.get()
     assert (request.comment, request.approved_at) == ("", None)
-    assert request.requested_at > former.requested_at
+    assert (request.asked_on, request.answered_at) == (today(), None)
 
 
 def test_a_request_needs_a_president_who_has_an_address(draft, petit):
@@ -161,15 +168,40 @@ def test_requested_changes_are_sent_once_to_who_asked_if_still_on_the_staff(draf
 def test_pending_requests_are_the_unanswered_ones_that_suit_the_state_of_their_meeting(board, petit):
     def add(state, subject, **fields):
         meeting = create_meeting(board.body, state)
-        return meeting.approvals.create(subject=subject, requested_at=timezone.now(), **fields)
+        return meeting.approvals.create(subject=subject, sent_at=timezone.now(), **fields)
 
     pending = {add("draft", "agenda"), add("drafted", "secretary")}
-    add("draft", "agenda", approved_at=timezone.now())
+    add("draft", "agenda", answered_at=timezone.now())
     add("draft", "minutes")
     add("drafted", "agenda")
     add("approved", "minutes")
 
-    assert set(approvals.get_pending_approvals()) == pending
+    assert set(get_kind(Approval).get_awaited()) == pending
+
+
+@pytest.mark.parametrize("event", ["nothing", "changes", "replacement"])
+def test_only_a_president_who_owes_an_answer_is_reminded_and_of_no_content(draft, petit, event):
+    add_item(draft, "Licenciement", audience="confidential")
+    request = add_request(draft, "agenda", next_email_on=today())
+    if event == "changes":
+        approvals.request_changes(approval=request, comment="Ajoutez le bail.")
+    elif event == "replacement":
+        replace_holder(petit)
+
+    with record_effects() as effects:
+        send_due_emails()
+
+    assert len(effects.emails) == (1 if event == "nothing" else 0)
+    assert not any("Licenciement" in message.text for message in effects.messages)
+
+
+def test_staff_neither_note_an_approval_nor_send_it_elsewhere(draft):
+    request = add_request(draft, "agenda")
+
+    with refusal("n’existe pas"):
+        requests.record_answer(request=request, values={}, noted_by=create_staff())
+    with refusal("n’existe pas"):
+        requests.change_recipient(request=request, address="assistante@chu.invalid")
 
 
 def test_the_minutes_are_signed_by_who_chaired_or_else_by_the_person_whom_they_name(

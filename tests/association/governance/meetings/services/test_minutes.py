@@ -50,8 +50,8 @@ def attach(meeting, content=SCAN):
 def add_requests(meeting):
     """Add an approved agenda, and a request to sign that the secretary has not answered."""
     now = timezone.now()
-    meeting.approvals.create(subject="agenda", requested_at=now, approved_at=now)
-    meeting.approvals.create(subject="secretary", requested_at=now)
+    meeting.approvals.create(subject="agenda", answered_at=now, approved_at=now)
+    meeting.approvals.create(subject="secretary", sent_at=now)
 
 
 def get_subjects(meeting):
