@@ -38,7 +38,7 @@ class MeetingActionView(LeadActionView):
 
     form_class: type[meeting_actions.BaseMeetingAction]
 
-    @property
+    @cached_property
     def anchor(self) -> str:
         return self.form_class.slug
 
