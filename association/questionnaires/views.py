@@ -11,14 +11,13 @@ from association.questionnaires import services
 from association.questionnaires.request_kinds import QuestionnaireLink
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.refusals import shows_refusal_on_form
-from cms.forms.views import ConcurrentEditsMixin
 from cms.requests.services import check_is_awaited
 from cms.requests.views import AnswerView, RequestLinkMixin
 from cms.security.rate_limits import is_rate_limited
 from cms.site.pages.public_forms.visitor_forms import EmailAddressForm
 
 
-class QuestionnaireView(ConcurrentEditsMixin, AnswerView):
+class QuestionnaireView(AnswerView):
     """The form. What a colleague saved since it was opened is kept, and a disagreement is asked about."""
 
     link_class = QuestionnaireLink

@@ -9,6 +9,7 @@ from django.views.generic import FormView
 
 from cms.core.errors import get_refusal
 from cms.core.refusals import shows_refusal_on_form
+from cms.forms.views import ConcurrentEditsMixin
 from cms.links.tokens import PersonalLink
 from cms.links.views import PersonalLinkMixin
 from cms.requests import services
@@ -39,7 +40,7 @@ class RequestLinkMixin(PersonalLinkMixin):
         return get_kind(type(self.asked))
 
 
-class AnswerView(RequestLinkMixin, FormView):
+class AnswerView(RequestLinkMixin, ConcurrentEditsMixin, FormView):
     """The form of a kind. An answer that is refused, even after the close, is shown again as it was typed."""
 
     def get_template_names(self) -> list[str]:

@@ -334,7 +334,7 @@ def give_projects(cast):
         audience="representants",
         due_on=days_from_today(9),
     )
-    reading.acknowledgements.create(person=doctor)
+    reading.acknowledgements.create(person=doctor, sent_at=timezone.now())
 
 
 def give_guideline(cast, site):

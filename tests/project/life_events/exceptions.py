@@ -14,8 +14,8 @@ HISTORY = {
     "outbox.MessageEvent",
     "security.SecurityEvent",
 }
-#: The time of the last change, and the revision of a calendar entry, only go forward.
-CLOCKS = {"changed_at", "sequence", "updated_at"}
+#: The time of the last change or e-mail, and the revision of a calendar entry, only go forward.
+CLOCKS = {"changed_at", "next_email_on", "sent_at", "sequence", "updated_at"}
 #: What the own action of an event writes in the rows of an involvement that it does not list.
 OWN_WRITES = {
     EventKind.COLLEGE: {"membership.CollegePeriod.end_on"},  # The former period ends as the new one begins.
