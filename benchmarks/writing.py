@@ -8,12 +8,14 @@ should be at most 2.
 import secrets
 from functools import partial
 from typing import Any
+from urllib.parse import urlencode
 
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
 from association.people.models import Person, Profession
+from association.questions.question import QUESTION_PARAM, Condition, Group, dump_question
 from benchmarks import measuring, people
 
 SMALL = 2 if measuring.SMOKE else 20
@@ -46,7 +48,8 @@ def create_audiences() -> dict[int, str]:
     queries = {}
     for size, profession in zip((SMALL, LARGE), Profession.objects.all(), strict=False):
         people.attach(everybody[:size], through, "profession_id", [profession])
-        queries[size] = f"professions={profession.pk}"
+        question = Group([Condition("profession", {"profession": [str(profession.pk)]})])
+        queries[size] = urlencode({QUESTION_PARAM: dump_question(question)})
     measuring.vacuum()
     return queries
 
