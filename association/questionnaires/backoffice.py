@@ -61,6 +61,9 @@ def list_pending_addresses(questionnaire: Questionnaire) -> list[tuple[Any, str]
 
 
 class QuestionnaireForm(WagtailAdminModelForm):
+    class Media:
+        css = {"all": ["association/questionnaires/questionnaires.css"]}
+
     def clean(self) -> dict[str, Any]:
         if refusal := get_refusal(services.check_is_draft, self.instance):
             raise forms.ValidationError(refusal)
@@ -284,12 +287,13 @@ class QuestionnaireViewSet(RecordViewSet):
                 min_num=1,
                 max_num=MAX_QUESTIONS,
                 panels=[
-                    FieldPanel("label", heading="Question"),
+                    FieldPanel("label", heading="Intitulé", help_text="La question, telle qu’elle sera lue."),
                     FieldRowPanel([FieldPanel("field_type"), FieldPanel("required", heading="Obligatoire")]),
                     FieldPanel(
                         "choices",
                         heading="Réponses proposées",
-                        help_text="Une par ligne, pour une question à un ou plusieurs choix.",
+                        help_text="Une par ligne.",
+                        classname="questionnaire-choices",
                     ),
                     FieldPanel("help_text"),
                     CONDITION_PANEL,

@@ -18,7 +18,8 @@ from cms.core.french import format_count, french_date
 
 class QuestionnaireField(forms.ModelChoiceField):
     def __init__(self, label: str, help_text: str) -> None:
-        super().__init__(Questionnaire.objects.none(), label=label, help_text=help_text, required=False)
+        rows = Questionnaire.objects.none()
+        super().__init__(rows, label=label, help_text=help_text, required=False, empty_label="Aucun")
 
     def label_from_instance(self, obj: Questionnaire) -> str:
         return f"{obj} ({french_date(obj.sent_on) if obj.sent_on else 'brouillon'})"

@@ -102,7 +102,7 @@ class Question(AbstractQuestion):
 
     def save(self, *args: Any, **kwargs: Any) -> None:
         """Name it after its rank, since two questions may have the same label, such as « Précisez »."""
-        self.clean_name = f"question_{self.sort_order + 1}"
+        self.clean_name = f"question_{(self.sort_order or 0) + 1}"
         super().save(*args, **kwargs)
 
     def clean(self) -> None:

@@ -74,7 +74,8 @@ class QuestionnaireRequest(MemberRequestKind[Response]):
 
     def describe_answer(self, request: Response) -> str:
         lines = format_html_join("", "<div>{} <strong>{}</strong></div>", request.list_answers())
-        return format_html("<details><summary>Lire</summary>{}</details>", lines) if lines else ""
+        html = '<details class="questionnaire-answer"><summary>Lire</summary>{}</details>'
+        return format_html(html, lines) if lines else ""
 
     def check_action(self, action: Action, campaign: Questionnaire) -> None:
         if not campaign.sent_on:

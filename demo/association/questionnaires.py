@@ -31,11 +31,11 @@ ANSWERS = [
     ("Oui", CARES[1:2], "7", "Oui", "Une formation des infirmiers libéraux du secteur."),
     ("Non", None, None, "Oui", ""),
 ]
-RECIPIENT_COUNT = 8
+CARE_NAMES = "^(Hospitalisation|Maison de santé|Centre de santé|Réseau)"
 
 
 def create_questionnaire(author: User) -> None:
-    members = Organisation.objects.members().filter(source=SOURCE)[:RECIPIENT_COUNT]
+    members = Organisation.objects.members().filter(source=SOURCE, display_name__regex=CARE_NAMES)
     questionnaire = services.create_draft(
         title="Recensement des soins à domicile",
         list_name="organisation",
@@ -48,6 +48,6 @@ def create_questionnaire(author: User) -> None:
         Question.objects.create(questionnaire=questionnaire, sort_order=rank, **values)
     services.send_questionnaire(questionnaire=questionnaire, user=author)
     names = [question.name for question in questionnaire.questions.all()]
-    for response, answers in zip(list(questionnaire.responses.all())[:-2], cycle(ANSWERS)):
+    for response, answers in zip(list(questionnaire.responses.all())[:-3], cycle(ANSWERS)):
         asked = {name: answer for name, answer in zip(names, answers, strict=True) if answer is not None}
         record_answer(request=response, values=asked)

@@ -15,7 +15,7 @@ from django.template.response import TemplateResponse
 from django.utils.cache import add_never_cache_headers
 from django.utils.datastructures import MultiValueDict
 from modelcluster.fields import ParentalKey
-from wagtail.admin.panels import FieldPanel, InlinePanel, MultiFieldPanel
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel
 from wagtail.contrib.forms.models import FORM_FIELD_CHOICES, AbstractFormField, FormMixin, FormSubmission
 from wagtail.url_routing import RouteResult
 
@@ -62,9 +62,7 @@ RESUBMIT_MESSAGE = (
 )
 
 
-CONDITION_PANEL = MultiFieldPanel(
-    ["condition_answer", "condition_question"], heading="Condition (facultative)", classname="collapsed"
-)
+CONDITION_PANEL = FieldRowPanel([FieldPanel("condition_answer"), FieldPanel("condition_question")])
 
 
 class AbstractQuestion(AbstractFormField):
