@@ -19,7 +19,6 @@ from cms.backoffice.transitions import TransitionView
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
 from cms.core.refusals import shows_refusal_on_form
-from cms.forms.views import ConcurrentEditsMixin
 from cms.requests import services as requests
 from cms.requests.backoffice.section import RequestsSection
 from cms.requests.kinds import get_kind
@@ -200,7 +199,7 @@ class StaffDatePollView(DatePollMixin, TransitionView):
         return super().get_context_data(**kwargs) | {"section": section}
 
 
-class DatePollAnswerView(ConcurrentEditsMixin, AnswerView):
+class DatePollAnswerView(AnswerView):
     """The page on which a person says which dates suit them, without an account."""
 
     link_class = DatePollLink

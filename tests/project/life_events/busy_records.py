@@ -3,6 +3,8 @@
 from dataclasses import dataclass, replace
 from datetime import date
 
+from django.utils import timezone
+
 from association.finance.services.files import store_invoice_pdf
 from association.finance.services.invoices import Customer
 from association.governance.prefecture.services import request_details
