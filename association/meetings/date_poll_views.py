@@ -92,9 +92,9 @@ class ChooseDateForm(forms.Form):
     def __init__(self, *args, results: date_polls.PollResults, **kwargs):
         super().__init__(*args, **kwargs)
         best = max(results.dates, key=lambda day: (day.available + day.if_needed, day.available))
-        self.fields["slot"].initial = best.key
+        self.fields["slot"].initial = best.slot.key
         self.fields["slot"].choices = [
-            (day.key, f"{day.label} : {day.available} oui, {day.if_needed} si besoin")
+            (day.slot.key, f"{day.label} : {day.available} oui, {day.if_needed} si besoin")
             for day in results.dates
         ]
 

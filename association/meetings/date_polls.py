@@ -44,10 +44,13 @@ audit.register(
 class DateResult:
     """A proposed date, with the number of people who can come and of those who can if needed."""
 
-    key: str
-    label: str
+    slot: Slot
     available: int
     if_needed: int
+
+    @property
+    def label(self) -> str:
+        return format_meeting_time(self.slot)
 
 
 @dataclass(frozen=True)
@@ -68,8 +71,7 @@ def get_results(poll: DatePoll) -> PollResults:
     dates = []
     for slot in slots:
         given = [row.answers.get(slot.key) for row in invitees]
-        label = format_meeting_time(slot)
-        dates.append(DateResult(slot.key, label, given.count(Answer.YES), given.count(Answer.IF_NEEDED)))
+        dates.append(DateResult(slot, given.count(Answer.YES), given.count(Answer.IF_NEEDED)))
     rows = []
     for row in invitees:
         answers = {key: Answer(value) for key, value in row.answers.items()}

@@ -52,8 +52,10 @@ def test_poll_is_sent_once_answered_and_turned_into_one_meeting(post, client):
     first, second = get_keys()
     assert "Choisissez parmi" in get_html(client.post(link, {first: "7"}))
     client.post(link, {first: "no", second: "if_needed"})
+    assert "un e-mail aujourd’hui" in get_html(post("remind"))
+    DatePollInvitee.objects.update(sent_at=None)
     page = post("remind")
-    assert "un e-mail aujourd’hui" in get_html(page)
+    assert "enregistrée pour 1" in get_html(page)
     assert page.context["form"]["slot"].initial == second
     assert "0 oui, 1 si besoin" in " ".join(get_html(page).split())
     for _ in range(2):
