@@ -107,6 +107,7 @@ class DatePollMixin(ViewBase):
         plan_meeting: The service that `date_polls.choose_date()` calls.
     """
 
+    request: Any
     owner: Any
     plan_meeting: Callable[..., Any]
 

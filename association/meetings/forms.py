@@ -76,7 +76,7 @@ class CancelMeetingForm(forms.Form):
     )
 
 
-def describe_cancellation(meeting: BaseMeeting, email_count_display: str) -> list[str]:
+def describe_cancellation(meeting: Any, email_count_display: str) -> list[str]:
     """Return the French sentences that say what cancelling a meeting will do."""
     if meeting.state == meeting.State.DRAFT:
         return [f"Aucun e-mail n’est envoyé : la {meeting.noun} n’était pas convoquée."]

@@ -68,7 +68,7 @@ class DatePollRequest(PersonRequestKind[DatePollInvitee]):
     def get_open_filter(self) -> Q:
         return Q(poll__expires_at__gt=timezone.now())
 
-    def add_status(self, requests: QuerySet[DatePollInvitee]) -> QuerySet[DatePollInvitee]:
+    def add_status(self, requests: QuerySet[Any]) -> QuerySet[Any]:
         """Stop counting the answer of somebody who has left, since they will not be convened."""
         status = Case(
             When(self.get_expected_filter(), then=F("request_status")), default=Value(Status.WITHDRAWN)

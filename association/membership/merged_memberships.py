@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable
 from operator import attrgetter
 from typing import TYPE_CHECKING
 
@@ -43,7 +43,7 @@ if TYPE_CHECKING:
 #: A membership's history is deleted with it. Its other related rows move to the surviving membership.
 HISTORY_MODELS = (CollegePeriod, MembershipEvent)
 #: The key that is unique per membership: one signature per text, one request per campaign, one due per year.
-UNIQUE_KEY_GETTERS = {
+UNIQUE_KEY_GETTERS: dict[type[Model], Callable] = {
     Signature: attrgetter("text_id"),
     SigningLink: lambda link: link.campaign_id or (link.revoked_at and -link.pk),
     Due: attrgetter("year"),

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from contextlib import AbstractContextManager, nullcontext
 from copy import copy
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.db.models import Model, QuerySet
@@ -74,7 +74,8 @@ class TermService[TermT: Model, ParentT: Model]:
         Raises:
             BusinessRuleError: The term breaks a rule (see `get_error()`).
         """
-        values_with_locked_parent = values | {self.parent_field: lock_record(values[self.parent_field])}
+        parent = lock_record(cast(Model, values[self.parent_field]))
+        values_with_locked_parent = values | {self.parent_field: parent}
         row = self.model(**values_with_locked_parent)
         if replace:
             for other in self.get_superseded_terms(row, self._get_parent_terms(row)):

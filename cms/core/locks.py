@@ -12,7 +12,11 @@ type Rows[Record: Model] = QuerySet[Record] | Manager[Record]
 
 
 def lock_record[Record: Model](
-    record: Record | int, queryset: Rows[Record] | None = None, *, full: bool = False, if_missing: str = ""
+    record: Record | int | str,
+    queryset: Rows[Record] | None = None,
+    *,
+    full: bool = False,
+    if_missing: str = "",
 ) -> Record:
     """Return a fresh copy of a record, with its row locked until the end of the transaction.
 

@@ -64,7 +64,7 @@ class RequestLink[Row: Request](tokens.RevocableLink[Row]):
     max_age: timedelta | None = timedelta(days=400)
 
     @classmethod
-    def get_queryset(cls) -> QuerySet[Row]:
+    def get_queryset(cls) -> QuerySet[Any]:
         kind = get_kind(cls.model)
         return kind.get_requests().filter(kind.get_expected_filter(), withdrawn_on=None)
 
@@ -273,7 +273,7 @@ class RequestKind[Row: Request]:
         is_unanswered = Q(answered_at=None, withdrawn_on=None)
         return is_unanswered & self.get_expected_filter() & self.get_open_filter()
 
-    def add_status(self, requests: QuerySet[Row]) -> QuerySet[Row]:
+    def add_status(self, requests: QuerySet[Any]) -> QuerySet[Any]:
         """Annotate `request_status`, `request_deadline` and `request_is_open`."""
         was_expected = self.get_expected_filter()
         if self.has_campaign_table:
@@ -315,7 +315,7 @@ class RequestKind[Row: Request]:
         rows = self.model._default_manager.all()
         return rows if campaign is None else rows.filter(Q((self.campaign_field or "pk", campaign.pk)))
 
-    def get_requests(self, campaign: Any = None) -> QuerySet[Row]:
+    def get_requests(self, campaign: Any = None) -> QuerySet[Any]:
         return self.prepare(self.get_rows(campaign))
 
     def get_awaited(self, campaign: Any = None) -> QuerySet[Row]:
@@ -334,9 +334,10 @@ _kinds: dict[type[Request], RequestKind] = {}
 
 def register[Declaration: type[RequestKind]](declaration: Declaration) -> Declaration:
     """Register the decorated subclass of `RequestKind`. A model has one kind."""
-    if declaration.model in _kinds or any(kind.code == declaration.code for kind in _kinds.values()):
-        raise ImproperlyConfigured(f"The kind of request {declaration.code} is declared twice.")
-    _kinds[declaration.model] = declaration()
+    kind = declaration()
+    if kind.model in _kinds or any(other.code == kind.code for other in _kinds.values()):
+        raise ImproperlyConfigured(f"The kind of request {kind.code} is declared twice.")
+    _kinds[kind.model] = kind
     return declaration
 
 

@@ -9,6 +9,7 @@ from collections.abc import Collection, Mapping
 from datetime import date, datetime, time
 from typing import TYPE_CHECKING, Any
 
+from django.core.exceptions import ObjectDoesNotExist
 from django.db import transaction
 from django.db.models import Max, QuerySet
 from django.utils import timezone
@@ -228,7 +229,7 @@ def lock_request[Row: Request](request: Row) -> Row:
     try:
         kind.lock_campaign(kind.get_campaign(request))
         return lock_record(request, kind.get_requests())
-    except kind.model.DoesNotExist, kind.campaign_model.DoesNotExist:
+    except ObjectDoesNotExist:
         raise BusinessRuleError(WITHDRAWN_MESSAGE) from None
 
 

@@ -48,7 +48,7 @@ def archive_current_file(
     except FileNotFoundError:
         return None
     version = DocumentVersion(
-        document=current,
+        document_id=current.pk,
         number=get_next_version_number(current),
         filename=current.filename,
         size=source.size,

@@ -66,7 +66,8 @@ class FiguresRequest(OrganisationRequestKind[Submission]):
         keys = {key for row in requests for key in (row.organisation_id, row.organisation.parent_id) if key}
         representatives = Representative.objects.authorised().filter(organisation__in=keys)
         managers = defaultdict(list)
-        for role in (*get_current_contacts(keys), *representatives.select_related("person")):
+        roles: list[Any] = [*get_current_contacts(keys), *representatives.select_related("person")]
+        for role in roles:
             managers[role.organisation_id].append(Recipient("", "", role.person))
         recipients = self.get_recipients(requests)
         respondents = {}

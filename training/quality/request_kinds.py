@@ -75,7 +75,7 @@ class OpinionRequest(MemberRequestKind[PartnerOpinion]):
             session=OuterRef("session"),
             answered_at__isnull=False,
         )
-        is_first = Q(answered_at__isnull=False) | ~Exists(answers)
+        is_first = Q(answered_at__isnull=False) | ~Q(Exists(answers))
         return super().get_expected_filter() & ~Q(person=None, organisation=None) & is_first
 
     def get_open_filter(self) -> Q:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.db.models import Q, QuerySet
 from django.db.models.functions import Coalesce, TruncDate
@@ -66,7 +66,7 @@ class RequestInvolvement[Row: Request](Involvement[Row]):
         self.outcomes = {**outcomes, **self.own_outcomes}
         self.unaffected_by = ALL_EVENTS.difference(self.outcomes)
 
-    def get_rows(self) -> QuerySet[Row]:
+    def get_rows(self) -> QuerySet[Any]:
         return self.kind.get_rows().annotate(dated_on=Coalesce(TruncDate("answered_at"), "asked_on"))
 
     def get_current_filter(self) -> Q:

@@ -16,13 +16,13 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
 
 
-class WithdrawRequest(Outcome[Request]):
+class WithdrawRequest(Outcome[Any]):
     code = "end"
     label = "N’est plus demandée"
     unwatched = ("sent_at", "next_email_on")
 
-    def is_possible(self, row: Request, change: Change) -> bool:
-        is_of_a_site = change.kind == EventKind.ABSORPTION and row.organisation != change.record  # type: ignore[attr-defined]
+    def is_possible(self, row: Any, change: Change) -> bool:
+        is_of_a_site = change.kind == EventKind.ABSORPTION and row.organisation != change.record
         return not (row.answered_at or row.withdrawn_on or is_of_a_site)
 
     def apply(self, row: Request, change: Change, user: User | None) -> None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import timedelta
+from typing import Any
 
 from django.db.models import Q
 
@@ -12,9 +13,10 @@ from association.governance.meetings.services.meeting_state import lock_meeting
 from association.governance.meetings.services.minutes_approval import SIGNATURE_SUBJECTS
 from association.governance.models import Approval, Meeting
 from association.people.models import Person
+from association.people.recipients import Recipient
 from cms.core.french import french_date
 from cms.mail.services import queue_email
-from cms.requests.kinds import EVERY_ROW, Action, Recipient, register
+from cms.requests.kinds import EVERY_ROW, Action, register
 
 
 @register
@@ -62,7 +64,7 @@ class ApprovalRequest(PersonRequestKind[Approval]):
     def get_title(self, request: Approval) -> str:
         return f"{request} : {request.meeting.body}, {french_date(request.meeting.day)}"
 
-    def send_email(self, request: Approval, recipient: Recipient) -> None:
+    def send_email(self, request: Approval, recipient: Any) -> None:
         link = self.get_link(request, recipient).url
         queue_email(
             kind=self.mail_kind,

@@ -39,7 +39,7 @@ class MeetingActionView(LeadActionView):
     form_class: type[meeting_actions.BaseMeetingAction]
 
     @cached_property
-    def anchor(self) -> str:
+    def anchor(self) -> str:  # type: ignore[override]
         return self.form_class.slug
 
     @cached_property

@@ -44,7 +44,7 @@ MAX_DRAFTS_PER_FACILITY = 100
 
 def lock_entry[EntryT: Entry](entry: EntryT) -> EntryT:
     """Lock an entry until the end of the transaction and return it reloaded, as its subclass."""
-    return cast(EntryT, lock_record(entry, Entry.objects).specific)
+    return cast(EntryT, lock_record(entry.pk, Entry.objects.all()).specific)
 
 
 def make_entry_slug(title: str, organisation: Organisation | None) -> str:

@@ -1,7 +1,7 @@
 """What the views of requests have in common: the kind in their URL decides who may open them."""
 
 from functools import cached_property
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django.core.exceptions import PermissionDenied
 from django.http import Http404
@@ -10,10 +10,14 @@ from django.shortcuts import get_object_or_404
 from cms.backoffice.views.base import AuthenticatedRequest
 from cms.requests.kinds import RequestKind, find_kind
 
+if TYPE_CHECKING:
+    from django.views.generic import TemplateView as ViewBase
+else:
+    ViewBase = object
 
-class CampaignMixin:
+
+class CampaignMixin(ViewBase):
     request: AuthenticatedRequest
-    kwargs: dict[str, Any]
     changes_requests = False
 
     @cached_property

@@ -15,6 +15,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from math import ceil
 from pathlib import PurePosixPath
+from typing import cast
 from urllib.parse import urlencode, urljoin, urlsplit
 
 from django.conf import settings
@@ -255,7 +256,7 @@ class Importer:
             page = (
                 NewsPage(category=self.get_category(post)) if post.type == "post" else self.make_event(post)
             )
-        parent = lock_record(parent, Page.objects)
+        parent = lock_record(cast(Page, parent), Page.objects)
         slug = slugify(fold_text(post.slug or post.title))[:200] or f"page-{post.id}"
         page.slug = find_free_slug(parent, slug)
         page.title = post.title

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from decimal import Decimal
+from typing import TYPE_CHECKING, cast
 
 from django.urls import reverse
 
@@ -99,10 +100,11 @@ def describe_missing_items(items: list[UnmetRequirement]) -> list[str]:
 def _describe_excess(share: IndustryShare, total: str) -> str:
     """Describe in French a share that exceeds the board's threshold, and by how many euros to reduce it."""
     payer = f"{share.payer} finance" if share.payer else "Les entreprises financent"
+    threshold = cast(Decimal, share.limit.blocking_threshold_percent)
     possessive = "ses" if share.payer else "leurs"
     return (
         f"{payer} {format_percent(share.percentage)} {total}, alors que le conseil a fixé un maximum de "
-        f"{format_percent(share.limit.blocking_threshold_percent)} : "
+        f"{format_percent(threshold)} : "
         f"réduire {possessive} financements de {euros(share.excess)}"
     )
 

@@ -102,7 +102,7 @@ class CampaignInspectView(RecordInspectView):
 
     def progress_section(self) -> TableSection:
         """Return the table of answer counts by college, in which each college links to its answers."""
-        answers = get_answers().filter(campaign=self.object)
+        answers: Any = get_answers().filter(campaign=self.object)
         counts: dict[int | None, Counter[str]] = {}
         colleges = {}
         for college, name, status in answers.order_by("pk").values_list(
