@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from django.db.models import Q, QuerySet
 
 from association.questionnaires.models import Questionnaire, Response
+from cms.documents.cell_text import format_cell
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_table
@@ -17,6 +18,13 @@ if TYPE_CHECKING:
 PURPOSE = "Interroger les personnes et les organisations du réseau"
 RETENTION = "Trois ans après la date limite"
 TEXTS = ("answers", "passed_by")
+
+
+def format_answers(response: Response) -> str:
+    """Return all that is stored, each answer after its question."""
+    labels = {question.name: question.label for question in response.questionnaire.questions.all()}
+    answers = response.answers.items()
+    return "\n".join(f"{labels.get(name, name)} → {format_cell(answer)}" for name, answer in answers)
 
 
 def erase_responses(rows: QuerySet[Response], subject: Subject) -> None:
@@ -42,10 +50,12 @@ declare_table(
         "Questionnaire": "questionnaire__title",
         "Reçu le": "asked_on",
         "Répondu le": "answered_at",
-        "Réponses": lambda row: "\n".join(f"{label} → {text}" for label, text in row.list_answers()),
+        "Réponses": format_answers,
+        "Transmis à": "address",
+        "Transmis par": "passed_by",
     },
     related=("questionnaire",),
-    reviewed_columns=("Réponses",),
+    reviewed_columns=("Réponses", "Transmis à", "Transmis par"),
     active_filter=lambda cutoff: Q(answered_at__gt=cutoff),
     erase=erase_responses,
 )

@@ -68,6 +68,7 @@ WANTED = {
     "finance.Invoice.rejected_on": date(2026, 1, 5),
     "care.Entry.directory": "tumorboard",
     "life_events.Step.journal": [{"model": "people.person", "pk": 0, "before": {"notes": NAMED}}],
+    "questionnaires.Response.answers": {"question_1": NAMED},
     "observatory.Alert.cause": "real",
     "observatory.IndicatorValue.numerator": 1,
     "custom_values": {},

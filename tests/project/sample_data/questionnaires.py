@@ -6,7 +6,7 @@ from tests import factories
 from tests.association.questionnaires.factories import YES, answer, ask, create_draft
 
 
-def populate(home):
+def populate(canary):
     silent = factories.create_person(email="questionne@exemple.invalid")
     create_draft(silent)
     _, response = ask(silent, factories.create_person())
