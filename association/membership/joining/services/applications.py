@@ -27,6 +27,7 @@ from association.organisations.rules.places import get_postcode_department
 from cms.core import audit
 from cms.core.cleaners import canonical_email
 from cms.core.errors import BusinessRuleError
+from cms.core.locks import lock_record
 from cms.links.tokens import PersonalLink
 from cms.mail.mailbox_limits import check_mailbox_limit
 from cms.mail.services import queue_email
@@ -118,7 +119,7 @@ def confirm(*, application: Application) -> Application:
     Raises:
         BusinessRuleError: The application is already accepted, refused or withdrawn.
     """
-    application = _lock_application(application)
+    application = lock_record(application)
     if application.confirmed_at and not application.is_over:
         return application
     check_action_allowed(application, ApplicationAction.CONFIRM)
@@ -129,7 +130,7 @@ def confirm(*, application: Application) -> Application:
 @transaction.atomic
 def correct(*, application: Application, values: Mapping[str, object]) -> Application:
     """Save the applicant's corrections. Raise BusinessRuleError if staff have not requested any."""
-    application = _lock_application(application)
+    application = lock_record(application)
     check_action_allowed(application, ApplicationAction.CORRECT)
     changes = {}
     for name in CORRECTABLE_FIELDS:
@@ -147,7 +148,7 @@ def correct(*, application: Application, values: Mapping[str, object]) -> Applic
 @transaction.atomic
 def withdraw(*, application: Application) -> Application:
     """Withdraw an application. Raise BusinessRuleError if it is already accepted, refused or withdrawn."""
-    application = _lock_application(application)
+    application = lock_record(application)
     check_action_allowed(application, ApplicationAction.WITHDRAW)
     return _apply_transition(application, ApplicationAction.WITHDRAW, "membership.withdraw_application", None)
 
@@ -159,7 +160,7 @@ def ask_correction(*, application: Application, answer: str, user: User) -> Appl
     Raises:
         BusinessRuleError: The application is not awaiting review, or its contact has been erased.
     """
-    application = _lock_application(application)
+    application = lock_record(application)
     check_action_allowed(application, ApplicationAction.ASK_CORRECTION)
     application = _record_staff_answer(
         application, ApplicationAction.ASK_CORRECTION, "membership.ask_correction", answer, user
@@ -180,7 +181,7 @@ def refuse(*, application: Application, answer: str, user: User) -> Application:
         BusinessRuleError: The application is unconfirmed (no e-mail is sent), or is already accepted, refused
             or withdrawn.
     """
-    application = _lock_application(application)
+    application = lock_record(application)
     check_action_allowed(application, ApplicationAction.REFUSE)
     application = _record_staff_answer(
         application, ApplicationAction.REFUSE, "membership.refuse_application", answer, user
@@ -237,10 +238,10 @@ def accept(
             a FINESS or SIRET number belongs to another organisation, or creating the membership or appointing
             a representative is refused.
     """
-    application = _lock_application(application)
+    application = lock_record(application)
     check_action_allowed(application, ApplicationAction.ACCEPT)
     if organisation:
-        organisation = Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
+        organisation = lock_record(organisation)
     _check_snapshot_is_current(application, organisation, seen)
     organisation = organisation or _create_organisation(application)
     on = on or timezone.localdate(application.created_at)
@@ -320,14 +321,6 @@ def _create_organisation(application: Application) -> Organisation:
         raise BusinessRuleError(" ".join(error.messages)) from None
     organisation.save()
     return organisation
-
-
-def _lock_application(application: Application) -> Application:
-    return (
-        Application.objects.select_for_update(of=("self",))
-        .select_related("membership", "college", "type")
-        .get(pk=application.pk)
-    )
 
 
 def check_action_allowed(application: Application, action: ApplicationAction) -> None:
