@@ -15,7 +15,7 @@ from django.template.response import TemplateResponse
 from django.utils.cache import add_never_cache_headers
 from django.utils.datastructures import MultiValueDict
 from modelcluster.fields import ParentalKey
-from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, Panel
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel
 from wagtail.contrib.forms.models import FORM_FIELD_CHOICES, AbstractFormField, FormMixin, FormSubmission
 from wagtail.url_routing import RouteResult
 
@@ -102,7 +102,7 @@ class FormField(AbstractQuestion):
     page = ParentalKey("pages.FormPage", on_delete=models.CASCADE, related_name="form_fields")
     field_type = models.CharField("nature", max_length=16, choices=FIELD_TYPE_CHOICES)
 
-    panels: list[Panel] = [
+    panels = [
         FieldPanel("label"),
         FieldPanel("help_text"),
         FieldPanel("required"),
@@ -117,7 +117,7 @@ class FormField(AbstractQuestion):
         FieldPanel(
             "default_value", help_text="Pour cocher plusieurs choix d’avance, écrivez-en un par ligne."
         ),
-        CONDITION_PANEL,
+        CONDITION_PANEL,  # type: ignore[list-item]
     ]
 
     class Meta(AbstractQuestion.Meta):
