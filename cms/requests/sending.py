@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from itertools import batched
 from typing import Any
 
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import QuerySet, Value
 from django.tasks import task
 from django.utils import timezone
 
@@ -70,11 +70,25 @@ def list_owed_answers(
 
 def get_owed_answers(reader: Any) -> list[OwedAnswer]:
     """Return what a person or a lower-case address was asked and has yet to answer, most urgent first."""
-    answers = []
+    candidates = {}
     for kind in get_kinds():
-        asked = kind.get_awaited().exclude(sent_at=None, next_email_on=None)
-        answers += list_owed_answers(kind, kind.filter_by_reader(asked, reader), with_respondents=True)
+        asked = kind.get_rows().filter(answered_at=None, withdrawn_on=None)
+        candidates[kind] = kind.filter_by_reader(asked.exclude(sent_at=None, next_email_on=None), reader)
+    answers = []
+    for kind in _find_kinds_with_rows(candidates):
+        awaited = kind.prepare(candidates[kind]).filter(kind.get_awaited_filter())
+        answers += list_owed_answers(kind, awaited, with_respondents=True)
     return _sort([answer for answer in answers if answer.recipient.reader == reader])
+
+
+def _find_kinds_with_rows(rows_by_kind: Mapping[RequestKind, QuerySet]) -> list[RequestKind]:
+    """Return, in one query, the kinds that have an open request among these rows."""
+    first, *others = (
+        rows.filter(kind.get_open_filter()).order_by().values_list(Value(kind.code))
+        for kind, rows in rows_by_kind.items()
+    )
+    codes = {code for (code,) in first.union(*others)}
+    return [kind for kind in rows_by_kind if kind.code in codes]
 
 
 def _sort(answers: Iterable[OwedAnswer]) -> list[OwedAnswer]:

@@ -122,10 +122,6 @@ def get_sent_links():
         "personal_calendar_feed": (CalendarFeedLink.get_current(invitee.person).token, invitee.person),
         "followed_boards": (CalendarPageLink(invitee.person).token, invitee.person),
         "sentinel_answer": (observatory_data.get_sentinel_token(), observatory_data.get_sentinel().person),
-        "request_answer": (
-            f"lecture.{steering_data.get_acknowledgement_token()}",
-            get_first_row("steering.Acknowledgement").person,
-        ),
         "acknowledgement_link": (
             steering_data.get_acknowledgement_token(),
             get_first_row("steering.Acknowledgement").person,
@@ -174,6 +170,7 @@ ELSEWHERE = {
     "withdraw_application", "espace_email_prove", "wagtailadmin_password_reset_confirm", "care_correct",
     "care_withdraw", "sentinel_hand_over", "governance_approval_document", "governance_approval_minutes",
     "governance_delegate_document",
+    "request_answer",  # Only the kinds of a network's own apps use it: see local_example.py.
 }  # fmt: skip
 
 
@@ -316,7 +313,6 @@ class LinksSurvive(TestCase):
             "training_opinion",
             "training_partner_opinion",
             "acknowledgement_link",
-            "request_answer",
         }
         still_open |= {"newsletter_unsubscribe"}
         assert unverified_links.keys() - self.closed(unverified_links) == still_open

@@ -3,8 +3,6 @@
 from dataclasses import dataclass, replace
 from datetime import date
 
-from django.utils import timezone
-
 from association.finance.services.files import store_invoice_pdf
 from association.finance.services.invoices import Customer
 from association.governance.prefecture.services import request_details
@@ -274,6 +272,9 @@ def give_registrations(cast):
     both = {"person": cast.doctor, "organisation": cast.hospital}
     create_row("quality.Complaint", **both)
     create_row("quality.PartnerOpinion", session=past, answered_at=factories.now(), **both)
+    awaited = {"session": paid, "sent_at": factories.now(), "due_on": days_from_today(9)}
+    for name, record in both.items():
+        create_row("quality.PartnerOpinion", **awaited, **{name: record})
     TrainingNeed.objects.create(subject="L’annonce", **both)
     create_row("billing.BillingDocument", session=past, person=cast.doctor, kind="agreement")
 
@@ -336,7 +337,7 @@ def give_projects(cast):
         audience="representants",
         due_on=days_from_today(9),
     )
-    reading.acknowledgements.create(person=doctor, sent_at=timezone.now())
+    reading.acknowledgements.create(person=doctor, sent_at=factories.now())
 
 
 def give_guideline(cast, site):
