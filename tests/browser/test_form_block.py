@@ -27,6 +27,9 @@ def form(live_server, transactional_db):
     )
     for field in FIELDS:
         FormField.objects.create(page=form, **field)
+    FormField.objects.create(
+        page=form, label="Métier", field_type="singleline", condition_answer="Professionnel"
+    )
     body = [("form", {"title": title, "form": form}) for title in ("", "Ou écrivez-nous d’ici")]
     publish(site.about, StandardPage(title="Participer", slug="participer", body=body))
     return form
@@ -56,6 +59,9 @@ def test_visitor_opens_and_submits_form_inline(open_page, form, assert_accessibl
     expect(page.get_by_role("form", name="Ou écrivez-nous d’ici")).to_be_visible()
     assert_accessible(page, fits=True)
     assert page.url.endswith(PAGE)
+    expect(first.get_by_label("Métier")).to_be_hidden()
+    first.get_by_label("Professionnel", exact=True).check()
+    expect(first.get_by_label("Métier")).to_be_visible()
     fill_in(first)
     leave_time_to_read()
     first.get_by_role("button", name="Envoyer").click()

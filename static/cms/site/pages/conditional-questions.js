@@ -18,7 +18,10 @@ function showAskedQuestions() {
   for (const control of document.querySelectorAll("[data-condition-field]")) {
     const { conditionField, conditionAnswer } = control.dataset;
     const earlier = [...control.form.querySelectorAll(`[name="${CSS.escape(conditionField)}"]`)];
-    control.closest(CONTAINER).hidden = !earlier.flatMap(getAnswers).includes(conditionAnswer);
+    const isAsked = earlier.flatMap(getAnswers).includes(conditionAnswer);
+    control.closest(CONTAINER).hidden = !isAsked;
+    // A browser that checks the form would refuse to send it because of a field that nobody sees.
+    control.disabled = !isAsked && !control.form.noValidate;
   }
 }
 
