@@ -2,8 +2,8 @@
 
 `ask_draft` is the request that turns the filtered list into a draft, and `ask_send` the one that confirms
 « Envoyer ». Each figure is a median in milliseconds. `ratio` is the large audience over the small one: that
-of `ask_send` should be at most 2. The request writes the e-mails of 20 people, and leaves those of 2,000 to
-the worker.
+of `ask_send` should be at most 2. The request writes the rows and the e-mails of 20 people, and leaves those
+of 2,000 to the worker.
 """
 
 from functools import partial
@@ -12,9 +12,9 @@ from typing import Any
 from django.test import Client
 from django.urls import reverse
 
-from association.questionnaires.models import Question, Questionnaire, Response
+from association.questionnaires.models import Question, Questionnaire
 from benchmarks import measuring
-from benchmarks.writing import LARGE, REQUEST_RUNS, SMALL, compare
+from benchmarks.writing import REQUEST_RUNS, compare
 
 QUESTION_COUNT = 5
 
@@ -32,7 +32,7 @@ def measure_asking(queries: dict[int, str]) -> dict[str, Any]:
         drafts[int(draft.title)].append(reverse("questionnaire:envoyer", args=[draft.pk]))
     sending = {size: partial(send_next, client, urls) for size, urls in drafts.items()}
     figures["ask_send"] = measure_requests("ask_send", sending)
-    assert Response.objects.count() == (SMALL + LARGE) * (REQUEST_RUNS + 1)
+    assert not Questionnaire.objects.filter(sent_on=None).exists()
     return figures
 
 

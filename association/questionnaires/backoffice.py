@@ -50,7 +50,7 @@ def format_state(questionnaire: Questionnaire) -> str:
 def list_pending_addresses(questionnaire: Questionnaire) -> list[tuple[Any, str]]:
     """Return each record that sending would ask, and its address. Those that have none come first."""
     field = questionnaire.subject_field
-    records = services.get_pending_recipients(questionnaire)
+    records = services.get_new_recipients(questionnaire, questionnaire.pending_keys)
     if field == "person":
         records = records.prefetch_related("emails")
     unsaved = [Response(pk=record.pk, **{field: record}) for record in records]
@@ -192,6 +192,8 @@ class QuestionnaireDetailView(RecordInspectView):
 
     def get_notices(self) -> list[Notice]:
         if not self.object.pending_keys:
+            if self.object.sent_on == today() and not self.object.responses.exists():
+                return [Notice("L’envoi se prépare : rechargez cette page dans un instant.", "info")]
             return []
         return [Notice("Les destinataires choisis n’ont encore rien reçu : cliquez sur « Envoyer ».", "info")]
 

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 from django.db import transaction
 from django.db.models import QuerySet
+from django.tasks import task
 
 from association.organisations.models import Organisation
 from association.people.models import Person, User
@@ -14,8 +15,10 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.locks import lock_record
 from cms.core.merged_records import get_successor_pk
+from cms.ops.jobs.recovery import resumable
 from cms.requests import services as requests
 from cms.requests.kinds import get_kind
+from cms.requests.sending import BATCH_SIZE
 
 DEFAULT_DELAY = timedelta(days=14)
 EMPTY_LIST_MESSAGE = "Cette liste est vide : il n’y a personne à interroger."
@@ -114,12 +117,14 @@ def clear_recipients(*, questionnaire: Questionnaire, user: User | None = None) 
     audit.record(questionnaire, "questionnaires.clear_recipients", user=user)
 
 
-def get_pending_recipients(questionnaire: Questionnaire) -> QuerySet[Person] | QuerySet[Organisation]:
-    """Return whom sending would ask today: a merged record is followed, and one who has left is left out."""
+def get_new_recipients(
+    questionnaire: Questionnaire, chosen: list[int]
+) -> QuerySet[Person] | QuerySet[Organisation]:
+    """Return those of the chosen keys who were not asked and have not left. A merged record is followed."""
     field = questionnaire.subject_field
     model = Person if field == "person" else Organisation
-    keys = set(model.objects.filter(pk__in=questionnaire.pending_keys).values_list("pk", flat=True))
-    successors = (get_successor_pk(model, key) for key in set(questionnaire.pending_keys) - keys)
+    keys = set(model.objects.filter(pk__in=chosen).values_list("pk", flat=True))
+    successors = (get_successor_pk(model, key) for key in set(chosen) - keys)
     keys.update(filter(None, successors))
     keys.difference_update(questionnaire.responses.values_list(field, flat=True))
     if model is Person:
@@ -128,8 +133,8 @@ def get_pending_recipients(questionnaire: Questionnaire) -> QuerySet[Person] | Q
 
 
 @transaction.atomic
-def send_questionnaire(*, questionnaire: Questionnaire, user: User | None = None) -> int:
-    """Ask those who were chosen, freeze the questions, and return the number of new recipients.
+def send_questionnaire(*, questionnaire: Questionnaire, user: User | None = None) -> None:
+    """Freeze the questions and ask those who were chosen: at once if they are few, else by the worker.
 
     Raises:
         BusinessRuleError: It has no question or nobody to ask, its deadline has passed, or it is closed.
@@ -138,15 +143,42 @@ def send_questionnaire(*, questionnaire: Questionnaire, user: User | None = None
     check_has_pending_recipients(questionnaire)
     if not questionnaire.questions.exists():
         raise BusinessRuleError("Ce questionnaire n’a pas encore de question.")
+    if questionnaire.closed_on:
+        raise BusinessRuleError("Ce questionnaire est clos : rouvrez-le avant d’envoyer.")
     if questionnaire.due_on < today():
         raise BusinessRuleError("La date limite est passée : changez-la avant d’envoyer.")
-    column = f"{questionnaire.subject_field}_id"
-    keys = get_pending_recipients(questionnaire).order_by("pk").values_list("pk", flat=True)
-    responses = [Response(questionnaire_id=questionnaire.pk, **{column: key}) for key in keys]
+    keys = questionnaire.pending_keys
     questionnaire.pending_keys = []
     questionnaire.sent_on = questionnaire.sent_on or today()
     questionnaire.save(update_fields=["pending_keys", "sent_on"])
-    return requests.ask(kind=get_kind(Response), campaign=questionnaire, requests=responses, user=user)
+    if len(keys) > BATCH_SIZE:
+        ask_later.enqueue(questionnaire.pk, keys, user.pk if user else None)
+    else:
+        _ask(questionnaire, keys, user)
+
+
+def _ask(questionnaire: Questionnaire, keys: list[int], user: User | None) -> None:
+    column = f"{questionnaire.subject_field}_id"
+    new_keys = get_new_recipients(questionnaire, keys).order_by("pk").values_list("pk", flat=True)
+    responses = [Response(questionnaire_id=questionnaire.pk, **{column: key}) for key in new_keys]
+    requests.ask(kind=get_kind(Response), campaign=questionnaire, requests=responses, user=user)
+
+
+@resumable
+@task(backend="background")
+def ask_later(questionnaire_id: int, keys: list[int], user_id: int | None) -> None:
+    """Ask a long list, once. If the questionnaire has ended meanwhile, the list waits to be sent again."""
+    with transaction.atomic():
+        questionnaire = (
+            Questionnaire.objects.select_for_update(no_key=True).filter(pk=questionnaire_id).first()
+        )
+        if questionnaire is None or not get_new_recipients(questionnaire, keys).exists():
+            return
+        try:
+            _ask(questionnaire, keys, User.objects.filter(pk=user_id).first())
+        except BusinessRuleError:
+            questionnaire.pending_keys = sorted({*questionnaire.pending_keys, *keys})
+            questionnaire.save(update_fields=["pending_keys"])
 
 
 @transaction.atomic

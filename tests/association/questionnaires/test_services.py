@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
+from django_tasks_db.models import DBTaskResult
 
 from association.involvements.asking import Asking, QuestionError
 from association.merging.services.merging import merge
@@ -74,6 +75,24 @@ def test_sending_asks_once_follows_a_merge_and_leaves_out_who_left(anne, luc):
         services.send_questionnaire(questionnaire=draft)
     with pytest.raises(BusinessRuleError, match="est envoyé"):
         services.delete_draft(questionnaire=draft)
+
+
+def test_worker_asks_a_long_list_once_or_gives_it_back(anne, luc, monkeypatch):
+    monkeypatch.setattr(services, "BATCH_SIZE", 1)
+    draft = create_draft(anne, luc)
+    services.send_questionnaire(questionnaire=draft)
+    assert not draft.responses.exists()
+    arguments = DBTaskResult.objects.get(task_path__endswith="ask_later").args_kwargs["args"]
+    requests.close(kind=get_kind(Response), campaign=draft)
+    services.ask_later.call(*arguments)
+    assert (Questionnaire.objects.get().pending_keys, draft.responses.count()) == ([anne.pk, luc.pk], 0)
+
+    requests.reopen(kind=get_kind(Response), campaign=draft)
+    with record_effects() as effects:
+        services.ask_later.call(*arguments)
+        services.ask_later.call(*arguments)
+    assert effects.actions == ["requests.ask"]
+    assert effects.emails == [("requests.request", ANNE), ("requests.request", LUC)]
 
 
 def test_sending_needs_a_question_and_a_deadline_to_come(anne):
