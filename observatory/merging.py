@@ -1,8 +1,11 @@
 """Updates the observatory when two records of people or of organisations are merged."""
 
+from functools import partial
+
+from association.correspondence.requests.duplicates import keep_fuller_requests
 from association.merging import registry
 from association.merging.registry import MergeRelation, RelationLabels
-from association.merging.steps import ChangeStep, DropStep, MergeObstacle, MoveStep, move_all_rows
+from association.merging.steps import ChangeStep, DropStep, MergeObstacle, move_all_rows
 from observatory.submissions.reviews import get_board_key
 
 SENTINEL_LABELS = RelationLabels(singular="rôle de sentinelle", plural="rôles de sentinelle")
@@ -20,52 +23,19 @@ def merge_sentinels(sides):
     return move_all_rows(sides)
 
 
-def _keep_fuller_rows(sides, key, is_final, describe_conflict):
-    """Move requests. Of two with one key, keep the final, answered or awaited one, else the survivor's.
-
-    Two final rows block the merge, with the message that `describe_conflict(row)` returns.
-    """
-
-    def get_progress(row):
-        return (is_final(row), bool(row.answered_at), not row.withdrawn_on)
-
-    survivor_by_key = {key(row): row for row in sides.survivor_rows}
-    steps = []
-    moved = []
-    for row in sides.absorbed_rows:
-        duplicate = survivor_by_key.get(key(row))
-        if duplicate and is_final(row) and is_final(duplicate):
-            return [MergeObstacle(describe_conflict(row))]
-        if duplicate and get_progress(row) <= get_progress(duplicate):
-            steps.append(DropStep(row, into=duplicate))
-        else:
-            if duplicate:
-                steps.append(DropStep(duplicate, into=row))
-            moved.append(row)
-    if moved:
-        steps.append(MoveStep(moved))
-    return steps
+def _describe_answer_conflict(row):
+    if not row.difficulties.exists():
+        return ""
+    return f"Les deux fiches ont signalé des difficultés lors de l’{str(row.cycle).lower()}."
 
 
-def merge_answers(sides):
-    return _keep_fuller_rows(
-        sides,
-        key=lambda row: row.cycle_id,
-        is_final=lambda row: row.difficulties.exists(),
-        describe_conflict=lambda row: (
-            f"Les deux fiches ont signalé des difficultés lors de l’{str(row.cycle).lower()}."
-        ),
-    )
+def _describe_submission_conflict(row):
+    return f"Les deux fiches ont transmis leurs données (« {row.collection} »)." if row.submitted_on else ""
 
 
 def merge_submissions(sides):
     """Keep one submission per collection. If it is still to be sent, it takes over the other's boards."""
-    steps = _keep_fuller_rows(
-        sides,
-        key=lambda row: row.collection_id,
-        is_final=lambda row: bool(row.submitted_on),
-        describe_conflict=lambda row: f"Les deux fiches ont transmis leurs données (« {row.collection} »).",
-    )
+    steps = keep_fuller_requests(sides, _describe_submission_conflict)
     takeovers = []
     for step in steps:
         if isinstance(step, DropStep) and step.row.board_ids and not step.into.submitted_on:
@@ -124,7 +94,7 @@ registry.register_relations(
     MergeRelation(
         "observatory.Answer",
         "organisation",
-        merge_answers,
+        partial(keep_fuller_requests, describe_conflict=_describe_answer_conflict),
         singular="réponse de sentinelle",
         plural="réponses de sentinelle",
     ),

@@ -15,8 +15,7 @@ from association.meetings.models import DatePoll, DatePollInvitee, DatePollOwner
 from association.meetings.schedule import format_meeting_time
 from cms.core.dated import ends_after_q, today
 from cms.core.modules import is_available
-from cms.mail.services import queue_email
-from cms.requests.kinds import Action, Recipient, RequestLink, register
+from cms.requests.kinds import Action, RequestLink, register
 from cms.requests.models import Status
 from cms.requests.services import set_awaited
 
@@ -53,6 +52,7 @@ class DatePollRequest(PersonRequestKind[DatePollInvitee]):
     button_label = "Indiquer mes disponibilités"
     mail_kind = "meetings.date_poll"
     answer_template = "association/meetings/date_poll_answer.html"
+    email_template = "association/meetings/emails/date_poll.html"
 
     def get_audience(self, campaign: DatePoll) -> Mapping[str, QuerySet]:
         members = campaign.owner.get_polled_members().filter(person__departed_on=None)
@@ -82,24 +82,14 @@ class DatePollRequest(PersonRequestKind[DatePollInvitee]):
     def get_title(self, request: DatePollInvitee) -> str:
         return f"Vos disponibilités : {request.poll}"
 
-    def send_email(self, request: DatePollInvitee, recipient: Recipient) -> None:
+    def get_email_context(self, request: DatePollInvitee, recipient: Any) -> dict[str, Any]:
         """Ask about the dates for which the person has not answered."""
         slots = request.poll.slots
         asked = [slot for slot in slots if slot.key not in request.answers] or slots
-        queue_email(
-            kind=self.mail_kind,
-            to=recipient.address,
-            template="association/meetings/emails/date_poll.html",
-            context={
-                "poll": request.poll,
-                "person": request.person,
-                "dates": [format_meeting_time(slot) for slot in asked],
-                "is_addition": asked != slots,
-                "deadline": request.request_deadline,
-                "link": self.get_link(request, recipient).url,
-            },
-            recipient=recipient.record,
-        )
+        return super().get_email_context(request, recipient) | {
+            "dates": [format_meeting_time(slot) for slot in asked],
+            "is_addition": asked != slots,
+        }
 
     def get_form(self, request: DatePollInvitee, **kwargs: Any) -> forms.Form:
         form = forms.Form(**kwargs)
@@ -129,6 +119,3 @@ class DatePollRequest(PersonRequestKind[DatePollInvitee]):
             if user.has_perm(model.poll_permission):
                 is_allowed |= Q((f"{model._meta.model_name}__isnull", False))
         return DatePoll.objects.filter(is_allowed).select_related(*DatePoll.get_owner_fields())
-
-    def get_campaign_url(self, campaign: DatePoll) -> str:
-        return campaign.get_backoffice_url()

@@ -69,9 +69,6 @@ class QuestionnaireRequest(MemberRequestKind[Response]):
     def get_campaigns(self, user: User) -> QuerySet[Questionnaire]:
         return Questionnaire.objects.visible_to(user)
 
-    def get_campaign_url(self, campaign: Questionnaire) -> str:
-        return campaign.get_backoffice_url()
-
     def describe_answer(self, request: Response) -> str:
         lines = format_html_join("", "<div>{} <strong>{}</strong></div>", request.list_answers())
         html = '<details class="questionnaire-answer"><summary>Lire</summary>{}</details>'

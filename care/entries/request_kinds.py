@@ -47,8 +47,5 @@ class ValidationRequest(RequestKind[ValidationBatch]):
     def get_title(self, request: ValidationBatch) -> str:
         return f"Offre de soins : modifications du {french_date(request.asked_on)} à valider"
 
-    def get_campaign_url(self, campaign: ValidationBatch) -> str:
-        return campaign.get_backoffice_url()
-
     def get_note_url(self, request: ValidationBatch) -> str:
         return reverse("validationbatch:reponse", args=[request.pk])

@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
 from django.db import transaction
-from django.db.models import Model, Q
+from django.db.models import Model, Q, QuerySet
 from django.utils import timezone
 
 from cms.core.cleaners import canonical_email, strip_plus_tag
@@ -306,6 +306,21 @@ def cancel(*, message: Message, user: User | None) -> Message:
         guard=check_can_cancel,
         event=MessageEvent.Kind.CANCELLED,
         changes={"state": State.CANCELLED, "settled_at": timezone.now()},
+    )
+
+
+@transaction.atomic(savepoint=False)
+def cancel_waiting(messages: QuerySet[Message]) -> None:
+    """Cancel those of some messages that have not left, in a constant number of queries."""
+    waiting = messages.filter(state__in=(State.QUEUED, State.CLAIMED)).order_by("pk")
+    keys = list(waiting.select_for_update().values_list("pk", flat=True))
+    cancelled = Message.objects.filter(pk__in=keys)
+    cancelled.update(state=State.CANCELLED, settled_at=timezone.now(), lease_owner=None, lease_until=None)
+    if not settings.OUTBOX_KEEP_SECRET_BODIES:
+        cancelled.filter(is_secret=True).update(text="", html="")
+        Attachment.objects.filter(message__in=keys, message__is_secret=True).delete()
+    MessageEvent.objects.bulk_create(
+        MessageEvent(message_id=key, kind=MessageEvent.Kind.CANCELLED) for key in keys
     )
 
 

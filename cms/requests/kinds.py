@@ -102,6 +102,7 @@ class RequestKind[Row: Request]:
         accepts_late_answers: Whether it stays open after its deadline, until it is closed.
         can_be_corrected: Whether a later answer replaces the first, while it is open.
         is_signature: Whether its link signs. A page that others may open then never shows that link.
+        is_on_campaign_page: Whether the page of its campaign, if that has one, holds a `RequestsSection`.
         form_class: The form of an answer. The default has only its button, labelled `submit_label`.
         button_label: The text of the button that opens the form, in an e-mail or on a page.
     """
@@ -121,6 +122,7 @@ class RequestKind[Row: Request]:
     accepts_late_answers = True
     can_be_corrected = False
     is_signature = False
+    is_on_campaign_page = True
     form_class: type[forms.BaseForm] = forms.Form
     button_label = "Répondre"
     submit_label = "Envoyer ma réponse"
@@ -179,9 +181,8 @@ class RequestKind[Row: Request]:
     def get_link(self, request: Row, recipient: Recipient) -> tokens.PersonalLink:
         return self.link_class(request, recipient.reader)
 
-    def send_email(self, request: Row, recipient: Recipient) -> None:
-        """Queue the e-mail that asks. Reminders are the same for every kind."""
-        context = {
+    def get_email_context(self, request: Row, recipient: Recipient) -> dict[str, Any]:
+        return {
             "kind": self,
             "asked": request,
             "campaign": self.get_campaign(request),
@@ -190,12 +191,16 @@ class RequestKind[Row: Request]:
             "name": recipient.name,
             "url": self.get_link(request, recipient).url,
         }
+
+    def send_email(self, request: Row, recipient: Recipient) -> None:
+        """Queue the e-mail that asks. Reminders are the same for every kind."""
         queue_email(
             kind=self.mail_kind,
             to=recipient.address,
             template=self.email_template,
-            context=context,
+            context=self.get_email_context(request, recipient),
             recipient=recipient.record,
+            related_record=request,
         )
 
     def get_form(self, request: Row, **kwargs: Any) -> forms.BaseForm:
@@ -218,6 +223,8 @@ class RequestKind[Row: Request]:
 
     def get_campaign_url(self, campaign: Any) -> str:
         """Return the page that shows the requests of a campaign, to which the actions return."""
+        if self.is_on_campaign_page and hasattr(campaign, "get_backoffice_url"):
+            return campaign.get_backoffice_url()
         return reverse("requests:campaign", args=[self.code, campaign.pk])
 
     def get_note_url(self, request: Row) -> str:

@@ -2,27 +2,36 @@
 
 from __future__ import annotations
 
+import logging
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from itertools import batched
 from typing import Any
 
-from django.db import transaction
-from django.db.models import QuerySet, Value
+from django.db import InterfaceError, OperationalError, transaction
+from django.db.models import CharField, QuerySet, Value
+from django.db.models.functions import Cast, Concat
 from django.tasks import task
 from django.utils import timezone
 
 from cms.core.dated import today
-from cms.mail.services import queue_email
+from cms.core.locks import lock_creation
+from cms.mail.models import Message, State, get_reference
+from cms.mail.services import cancel_waiting, queue_email
 from cms.ops.jobs.recovery import resumable
 from cms.requests import rules
 from cms.requests.kinds import Recipient, RequestKind, find_kind, get_kinds
 from cms.requests.models import Request
 
+logger = logging.getLogger(__name__)
+
 #: The number of requests sent in one transaction. A web request that asks for more leaves them to the worker.
 BATCH_SIZE = 25
+#: The number of requests that the worker loads at once.
+CHUNK_SIZE = 500
 
 
 @dataclass(frozen=True)
@@ -48,6 +57,10 @@ class OwedAnswer:
     @property
     def key(self) -> str:
         return f"{self.kind.code}-{self.request.pk}"
+
+    @property
+    def mailbox(self) -> str:
+        return self.recipient.address.lower()
 
     @property
     def is_reminder_due(self) -> bool:
@@ -95,11 +108,48 @@ def _sort(answers: Iterable[OwedAnswer]) -> list[OwedAnswer]:
     return sorted(answers, key=lambda answer: (answer.deadline or date.max, answer.key))
 
 
+class _Run:
+    """One run of the worker, in which a request or a kind that fails holds back no other."""
+
+    def __init__(self) -> None:
+        self.failures: list[Exception] = []
+
+    def attempt(self, step: Callable[[], object]) -> bool:
+        try:
+            step()
+        except OperationalError, InterfaceError:
+            raise  # The database is down, and the task will be resumed.
+        except Exception as failure:
+            logger.exception("Les e-mails d’une demande n’ont pas pu être préparés")
+            self.failures.append(failure)
+            return False
+        return True
+
+    def send_batches[Item](self, send: Callable[[Sequence[Item]], None], items: Iterable[Item]) -> None:
+        """Call an atomic function on each batch of items, then on each item of a batch that failed."""
+        for batch in batched(items, BATCH_SIZE, strict=False):
+            if not self.attempt(partial(send, batch)) and len(batch) > 1:
+                for item in batch:
+                    self.attempt(partial(send, [item]))
+
+    def finish(self) -> None:
+        """Raise the first failure, so that the site's health shows it and the job is tried again."""
+        if self.failures:
+            raise self.failures[0]
+
+
 def send_due_emails() -> None:
     """Send the requests that have not left yet, and the reminders that are due. It can run twice."""
+    run = _Run()
+    reminders = _Reminders()
     for kind in get_kinds():
-        _send_requests(kind, _get_unsent(kind))
-    _send_reminders()
+        run.attempt(partial(run.send_batches, partial(_send_requests, kind), _get_unsent(kind)))
+        run.attempt(partial(reminders.find_due, kind))
+    if reminders.due_mailboxes:
+        for kind in get_kinds():
+            run.attempt(partial(reminders.find_owed, kind))
+        run.send_batches(reminders.send, sorted(reminders.due_mailboxes))
+    run.finish()
 
 
 @resumable
@@ -110,10 +160,10 @@ def send_due_emails_later() -> None:
 
 def send_soon(kind: RequestKind, campaign: Any) -> None:
     """Send the requests of a campaign that have not left: at once if they are few, else by the worker."""
-    keys = _get_unsent(kind, campaign)[: BATCH_SIZE + 1]
+    keys = list(_get_unsent(kind, campaign)[: BATCH_SIZE + 1])
     if len(keys) > BATCH_SIZE:
         send_due_emails_later.enqueue()
-    else:
+    elif keys:
         _send_requests(kind, keys)
 
 
@@ -122,19 +172,29 @@ def _get_unsent(kind: RequestKind, campaign: Any = None) -> QuerySet:
     return unsent.filter(next_email_on__lte=today()).order_by("pk").values_list("pk", flat=True)
 
 
-def _send_requests(kind: RequestKind, keys: Iterable[int]) -> None:
+def _get_sent(kind: RequestKind, campaign: Any = None) -> QuerySet:
+    return kind.get_awaited(campaign).exclude(sent_at=None)
+
+
+def _lock_awaited(kind: RequestKind, rows: QuerySet) -> list[Request]:
+    """Lock rows and return those still awaited. One that is being changed is left for the next run.
+
+    The worker does not hold their campaigns, so waiting here could deadlock with a service.
+    """
+    locked = rows.select_for_update(of=("self",), no_key=True, skip_locked=True)
+    return list(kind.get_awaited().filter(pk__in=list(locked.values_list("pk", flat=True))).order_by("pk"))
+
+
+@transaction.atomic
+def _send_requests(kind: RequestKind, keys: Sequence[int]) -> None:
     """E-mail each request once. One that has no recipient waits until it has one."""
-    for batch in batched(keys, BATCH_SIZE, strict=False):
-        with transaction.atomic():
-            unsent = kind.get_rows().filter(pk__in=batch, sent_at=None).order_by("pk")
-            locked_keys = list(unsent.select_for_update(of=("self",)).values_list("pk", flat=True))
-            requests = list(kind.get_awaited().filter(pk__in=locked_keys).order_by("pk"))
-            recipients = kind.get_recipients(requests)
-            reachable = [request for request in requests if recipients.get(request.pk)]
-            for request in reachable:
-                for recipient in kind.get_first_recipients(recipients[request.pk]):
-                    kind.send_email(request, recipient)
-            mark_sent(kind, reachable)
+    requests = _lock_awaited(kind, kind.get_rows().filter(pk__in=keys, sent_at=None))
+    recipients = kind.get_recipients(requests)
+    reachable = [request for request in requests if recipients.get(request.pk)]
+    for request in reachable:
+        for recipient in kind.get_first_recipients(recipients[request.pk]):
+            kind.send_email(request, recipient)
+    mark_sent(kind, reachable)
 
 
 def mark_sent(kind: RequestKind, requests: Iterable[Request]) -> None:
@@ -147,39 +207,77 @@ def mark_sent(kind: RequestKind, requests: Iterable[Request]) -> None:
         kind.get_rows().filter(pk__in=keys).update(sent_at=timezone.now(), next_email_on=next_day)
 
 
-def _send_reminders() -> None:
-    """Send one e-mail to each mailbox that is due a reminder. It lists all the answers that it owes."""
-    sent = {kind: kind.get_awaited().exclude(sent_at=None) for kind in get_kinds()}
-    due_days = (today() - rules.MAX_DELAY, today())
-    if not any(requests.filter(next_email_on__range=due_days).exists() for requests in sent.values()):
-        return
-    answers_by_address = defaultdict(list)
-    for kind, requests in sent.items():
-        for answer in list_owed_answers(kind, requests):
-            answers_by_address[answer.recipient.address.lower()].append(answer)
-    reminded: dict[RequestKind, set[Request]] = defaultdict(set)
-    skipped: set[Request] = set()
-    for answers in answers_by_address.values():
-        if any(answer.is_reminder_due for answer in answers):
-            _email_answers(answers, "reminder", str(today()))
-            for answer in answers:
-                reminded[answer.kind].add(answer.request)
-        else:
-            skipped.update(answer.request for answer in answers)
-    for kind, listed in reminded.items():
-        # A request keeps its own reminder if another of its recipients got nothing.
-        mark_sent(kind, listed - skipped)
+def _iterate_answers(kind: RequestKind, requests: QuerySet) -> Iterator[OwedAnswer]:
+    for keys in batched(requests.values_list("pk", flat=True), CHUNK_SIZE, strict=False):
+        yield from list_owed_answers(kind, requests.filter(pk__in=keys))
+
+
+class _Reminders:
+    """One e-mail to each mailbox that is due a reminder. It lists all the answers that it owes.
+
+    Writing to thousands takes minutes, so each batch reads its requests again, under their lock.
+    """
+
+    def __init__(self) -> None:
+        self.due_mailboxes: set[str] = set()
+        self.served_mailboxes: set[str] = set()
+        self.keys: dict[RequestKind, dict[str, list[int]]] = defaultdict(lambda: defaultdict(list))
+
+    def find_due(self, kind: RequestKind) -> None:
+        due = _get_sent(kind).filter(next_email_on__range=(today() - rules.MAX_DELAY, today()))
+        self.due_mailboxes.update(answer.mailbox for answer in _iterate_answers(kind, due))
+
+    def find_owed(self, kind: RequestKind) -> None:
+        for answer in _iterate_answers(kind, _get_sent(kind)):
+            self.keys[kind][answer.mailbox].append(answer.request.pk)
+
+    def send(self, mailboxes: Sequence[str]) -> None:
+        with transaction.atomic():
+            lock_creation(Message)  # Two workers would each lock, and list, a part of what a mailbox owes.
+            answers = self._lock_answers(mailboxes)
+            served = set()
+            for mailbox in mailboxes:
+                owed = [answer for answer in answers if answer.mailbox == mailbox]
+                if any(answer.is_reminder_due for answer in owed):
+                    _email_answers(owed, "reminder", str(today()))
+                    served.add(mailbox)
+            # A request keeps its own reminder until each of its recipients has had one.
+            pending = {
+                answer.request
+                for answer in answers
+                if answer.mailbox not in served and answer.mailbox not in self.served_mailboxes
+            }
+            for kind in self.keys:
+                mark_sent(kind, {answer.request for answer in answers if answer.kind is kind} - pending)
+        self.served_mailboxes |= served
+
+    def _lock_answers(self, mailboxes: Sequence[str]) -> list[OwedAnswer]:
+        answers = []
+        for kind, keys_by_mailbox in self.keys.items():
+            if keys := [key for mailbox in mailboxes for key in keys_by_mailbox.get(mailbox, ())]:
+                rows = kind.get_rows().filter(pk__in=keys).exclude(sent_at=None)
+                answers += list_owed_answers(kind, _lock_awaited(kind, rows))
+        return answers
 
 
 @resumable
 @task(backend="background")
-def announce_deadline(kind_code: str, campaign_id: int, occasion: str) -> None:
-    """Tell those who were asked and have not answered that the deadline has moved."""
+def announce_deadline(kind_code: str, campaign_id: int, due_on: str, occasion: str) -> None:
+    """Tell those who were asked and have not answered that the deadline has moved, unless it moved again."""
     kind = find_kind(kind_code)
     campaign = kind.campaign_model._default_manager.filter(pk=campaign_id).first() if kind else None
-    if kind and campaign:
-        for answer in list_owed_answers(kind, kind.get_awaited(campaign).exclude(sent_at=None)):
+    if kind is None or campaign is None:
+        return
+    concerned = _get_sent(kind, campaign).filter(request_deadline=due_on)
+
+    @transaction.atomic
+    def send(keys: Sequence[int]) -> None:
+        for answer in list_owed_answers(kind, concerned.filter(pk__in=keys)):
             _email_answers([answer], "deadline", occasion)
+
+    run = _Run()
+    run.send_batches(send, concerned.values_list("pk", flat=True))
+    run.finish()
 
 
 def _email_answers(answers: Sequence[OwedAnswer], name: str, occasion: str) -> None:
@@ -193,5 +291,21 @@ def _email_answers(answers: Sequence[OwedAnswer], name: str, occasion: str) -> N
         template=f"cms/requests/emails/{name}.html",
         context={"answers": answers, "name": recipient.name if is_for_one else ""},
         recipient=recipient.record,
-        key=f"requests.{name}:{occasion}:{recipient.address.lower()}:{keys}",
+        related_record=answers[0].request if len(answers) == 1 else None,
+        key=f"requests.{name}:{occasion}:{answers[0].mailbox}:{keys}",
     )
+
+
+def cancel_emails(request: Request) -> None:
+    """Cancel the e-mails about this request alone that the outbox still holds."""
+    cancel_waiting(Message.objects.filter(related_record=get_reference(request)))
+
+
+def cancel_campaign_emails(kind: RequestKind, campaign: Any) -> None:
+    """Do the same for a campaign. Those who were never told are asked if it is reopened."""
+    prefix = Value(f"{kind.model._meta.label_lower}:")
+    rows = kind.get_rows(campaign).annotate(reference=Concat(prefix, Cast("pk", CharField())))
+    messages = Message.objects.filter(related_record__in=rows.values("reference"))
+    unsent = messages.filter(kind=kind.mail_kind, state__in=(State.QUEUED, State.CLAIMED))
+    rows.filter(reference__in=unsent.values("related_record")).update(sent_at=None, next_email_on=today())
+    cancel_waiting(messages)

@@ -182,7 +182,7 @@ def move_deadline(*, kind: RequestKind, campaign: Any, due_on: date, user: User 
     _plan_reminders(kind, campaign, due_on)
     entry = audit.record(campaign, "requests.move_deadline", user=user, changes={"due_on": [former, due_on]})
     kind.after_action(Action.MOVE_DEADLINE, campaign, user)
-    sending.announce_deadline.enqueue(kind.code, campaign.pk, str(entry.pk))
+    sending.announce_deadline.enqueue(kind.code, campaign.pk, due_on.isoformat(), str(entry.pk))
 
 
 def _plan_reminders(kind: RequestKind, campaign: Any, deadline: date) -> None:
@@ -198,6 +198,7 @@ def close(*, kind: RequestKind, campaign: Any, user: User | None = None) -> None
     unanswered = kind.get_rows(campaign).filter(answered_at=None, withdrawn_on=None)
     expected = unanswered.filter(kind.get_expected_filter())
     unanswered.exclude(pk__in=expected.values("pk")).update(withdrawn_on=today())
+    sending.cancel_campaign_emails(kind, campaign)
     campaign.closed_on = today()
     campaign.save(update_fields=["closed_on"])
     audit.record(campaign, "requests.close", user=user)
@@ -298,6 +299,7 @@ def set_answered(request: Request, *, on: date | None = None, noted_by: User | N
     request.noted_by = noted_by
     request.withdrawn_on = None
     request.next_email_on = None
+    sending.cancel_emails(request)
 
 
 def set_awaited(request: Request) -> None:
@@ -333,6 +335,7 @@ def change_recipient(
     kind = get_kind(type(request))
     if ends_links:
         kind.link_class.revoke(request)
+        sending.cancel_emails(request)
     request.address = address
     request.sent_at = None
     request.next_email_on = today()
@@ -358,6 +361,7 @@ def withdraw(*, request: Request, user: User | None = None) -> None:
     kind.check_request_action(Action.WITHDRAW, request)
     request.withdrawn_on = today()
     request.save(update_fields=["withdrawn_on"])
+    sending.cancel_emails(request)
     audit.record(kind.get_campaign(request), "requests.withdraw", user=user, data={"request": request.pk})
     kind.after_action(Action.WITHDRAW, request, user)
 

@@ -60,5 +60,7 @@ class AnswerView(RequestLinkMixin, ConcurrentEditsMixin, FormView):
 
     @shows_refusal_on_form
     def form_valid(self, form: BaseForm) -> HttpResponse:
-        services.record_answer(request=self.asked, values=form.cleaned_data)
+        is_double_click = self.asked.answered_at and not form.fields
+        if not is_double_click:
+            services.record_answer(request=self.asked, values=form.cleaned_data)
         return redirect(self.request.path)

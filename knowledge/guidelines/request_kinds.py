@@ -134,9 +134,6 @@ class ReviewRequest(PersonRequestKind[GuidelineReview]):
     def get_campaign(self, request: GuidelineReview) -> GuidelineLifecycle:
         return request.page.lifecycle
 
-    def get_campaign_url(self, campaign: GuidelineLifecycle) -> str:
-        return campaign.get_backoffice_url()
-
     def lock_campaign(self, campaign: GuidelineLifecycle) -> GuidelineLifecycle:
         return lock_guideline(campaign)
 

@@ -4,7 +4,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
-from uuid import uuid4
 
 from django.db.models import Prefetch, QuerySet
 from django.urls import reverse
@@ -18,7 +17,6 @@ from cms.backoffice.display import phone_link
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from cms.links.tokens import PersonalLink
-from cms.mail.services import queue_email
 from cms.requests.kinds import Action, register
 from cms.requests.models import Status
 from observatory.models import Answer, Cycle, ObservatorySettings, Sentinel
@@ -45,11 +43,6 @@ class SentinelLink(PersonalLink[Sentinel]):
 @dataclass(frozen=True)
 class SentinelRecipient(Recipient):
     sentinel: Sentinel
-
-
-def get_email_key_prefix(answer: Answer) -> str:
-    """Return the common prefix of the keys of the e-mails that ask for this answer."""
-    return f"observatory.ask:{answer.pk}:"
 
 
 def _get_sentinels(answer: Answer) -> list[Sentinel]:
@@ -106,20 +99,6 @@ class SurveyRequest(OrganisationRequestKind[Answer]):
 
     def get_link(self, request: Answer, recipient: Any) -> SentinelLink:
         return SentinelLink(recipient.sentinel)
-
-    def send_email(self, request: Answer, recipient: Any) -> None:
-        path = self.get_link(request, recipient).path
-        queue_email(
-            kind=self.mail_kind,
-            to=recipient.address,
-            template=self.email_template,
-            context={"name": recipient.name, "answer": request, "path": path},
-            recipient=recipient.record,
-            key=f"{get_email_key_prefix(request)}{uuid4().hex}",
-        )
-
-    def get_campaign_url(self, campaign: Cycle) -> str:
-        return campaign.get_backoffice_url()
 
     def get_note_url(self, request: Answer) -> str:
         return reverse("cycle:call", args=[request.pk])

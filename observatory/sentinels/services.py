@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from contextlib import suppress
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -15,8 +14,6 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.locks import lock_record
-from cms.mail import services as outbox
-from cms.mail.models import Message, State
 from cms.mail.services import queue_email
 from cms.requests import services as requests
 from cms.requests.kinds import get_kind
@@ -25,7 +22,6 @@ from cms.site.editorial.models import Crisis
 from observatory.models import Answer, Cycle, Difficulty, ObservatoryPage, ObservatorySettings, Sentinel
 from observatory.notifications import notify_observatory_team
 from observatory.sentinels import rules
-from observatory.sentinels.request_kinds import get_email_key_prefix
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -171,8 +167,7 @@ def record_answer(
 ) -> Answer:
     """Record an organisation's answer to a cycle, replacing any earlier one.
 
-    The coordinator is notified once of each severe difficulty. The e-mails that ask for this answer are
-    cancelled if they have not left.
+    The coordinator is notified once of each severe difficulty.
 
     Args:
         reported: (severity, text) by theme. Empty means nothing to report. An unresolved difficulty that is
@@ -209,11 +204,6 @@ def record_answer(
                 key=f"{answer.pk}:{theme}",
                 also=settings.coordinator_email,
             )
-    for message in Message.objects.filter(
-        key__startswith=get_email_key_prefix(answer), state__in=(State.QUEUED, State.CLAIMED)
-    ):
-        with suppress(BusinessRuleError):
-            outbox.cancel(message=message, user=None)
     audit.record(answer, "observatory.answer", user=user)
     return answer
 

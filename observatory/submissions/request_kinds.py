@@ -19,9 +19,8 @@ from association.people.recipients import Recipient
 from care.entries.services.contacts import get_contact_recipients, get_current_contacts
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.errors import BusinessRuleError
-from cms.mail.services import queue_email
 from cms.requests.kinds import Action, RequestLink, register
-from observatory.models import Collection, Submission
+from observatory.models import Submission
 from observatory.submissions import reviews
 
 if TYPE_CHECKING:
@@ -98,24 +97,6 @@ class FiguresRequest(OrganisationRequestKind[Submission]):
     def get_title(self, request: Submission) -> str:
         title = f"{request.collection} : {request.organisation}"
         return f"{title} (à corriger)" if request.state == Submission.State.SENT_BACK else title
-
-    def send_email(self, request: Submission, recipient: Any, occasion: str = "") -> None:
-        """Queue the e-mail of an occasion, which is "cancelled" or, by default, the request's state."""
-        queue_email(
-            kind=self.mail_kind,
-            to=recipient.address,
-            template=self.email_template,
-            context={
-                "name": recipient.name,
-                "submission": request,
-                "occasion": occasion or request.state,
-                "path": self.get_link(request, recipient).path,
-            },
-            recipient=recipient.record,
-        )
-
-    def get_campaign_url(self, campaign: Collection) -> str:
-        return campaign.get_backoffice_url()
 
     def get_note_url(self, request: Submission) -> str:
         return reverse("collection:fill", args=[request.pk])

@@ -13,29 +13,36 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.locks import lock_record
+from cms.mail.services import queue_email
 from cms.requests import services as requests
 from cms.requests.kinds import get_kind
+from cms.requests.sending import cancel_campaign_emails
 from observatory.indicators.models import get_expected_organisations
 from observatory.indicators.services import record_value
 from observatory.indicators.sources import INDICATOR_SOURCES, boards
 from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Collection, Indicator, IndicatorValue, ObservatorySettings, Submission
 from observatory.submissions.lines import get_submission_lines
-from observatory.submissions.request_kinds import FiguresRequest
 from observatory.submissions.reviews import delete_unanswered_reviews, record_reviews, request_reviews
 
 if TYPE_CHECKING:
     from association.people.models import User
 
 
-def _notify(submissions: Iterable[Submission], occasion: str = "") -> None:
+def _notify(submissions: Iterable[Submission], *, is_cancelled: bool = False) -> None:
     """E-mail news that asks for nothing to the recipients of submissions."""
-    kind = cast(FiguresRequest, get_kind(Submission))
+    kind = get_kind(Submission)
     submissions = list(submissions)
     recipients = kind.get_recipients(submissions)
     for submission in submissions:
         for recipient in kind.get_first_recipients(recipients.get(submission.pk, ())):
-            kind.send_email(submission, recipient, occasion)
+            queue_email(
+                kind=kind.mail_kind,
+                to=recipient.address,
+                template=kind.email_template,
+                context=kind.get_email_context(submission, recipient) | {"is_cancelled": is_cancelled},
+                recipient=recipient.record,
+            )
 
 
 # Collections: opening and deleting.
@@ -101,8 +108,9 @@ def delete_collection(*, collection: Collection, user: User | None = None) -> No
     """
     collection = lock_record(collection, full=True, if_missing="Cette collecte est déjà supprimée.")
     check_is_unanswered(collection)
+    cancel_campaign_emails(get_kind(Submission), collection)
     if collection.due_on >= today():
-        _notify(get_kind(Submission).get_awaited(collection).exclude(sent_at=None), "cancelled")
+        _notify(get_kind(Submission).get_awaited(collection).exclude(sent_at=None), is_cancelled=True)
     delete_unanswered_reviews(list(collection.submissions.all()), collection.year)
     log(collection, "wagtail.delete", user=user, deleted=True)
     collection.delete()

@@ -99,9 +99,6 @@ class ReadingRequest(PersonRequestKind[Acknowledgement]):
     def get_link(self, request: Acknowledgement, recipient: object) -> AcknowledgementLink:
         return AcknowledgementLink(request)
 
-    def get_campaign_url(self, campaign: AcknowledgementRound) -> str:
-        return campaign.get_backoffice_url()
-
     def check_action(self, action: Action, campaign: AcknowledgementRound) -> None:
         if action == Action.REOPEN and campaign.has_open_twin():
             raise BusinessRuleError("Une autre demande est ouverte pour ce texte et ces destinataires.")

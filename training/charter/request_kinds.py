@@ -74,6 +74,7 @@ class InterestsRequest(PersonRequestKind[ProgrammeInterest]):
     button_label = "Remplir ma déclaration"
     mail_kind = "charter.interests"
     email_template = "training/charter/emails/interests.html"
+    is_on_campaign_page = False
 
     def get_rows(self, campaign: FundingCharter | None = None) -> QuerySet[ProgrammeInterest]:
         """Leave out the team members who were never asked: each has a row as soon as they join."""

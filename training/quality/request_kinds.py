@@ -67,6 +67,7 @@ class OpinionRequest(MemberRequestKind[PartnerOpinion]):
     mail_kind = "quality.partner_opinion"
     email_template = "training/quality/emails/partner_opinion.html"
     answer_template = "training/quality/partner_opinion.html"
+    is_on_campaign_page = False
 
     def get_expected_filter(self) -> Q:
         """Leave out who was erased, and who has answered under a record that was merged with theirs."""

@@ -15,7 +15,6 @@ from association.governance.models import Approval, Meeting
 from association.people.models import Person
 from association.people.recipients import Recipient
 from cms.core.french import french_date
-from cms.mail.services import queue_email
 from cms.requests.kinds import EVERY_ROW, Action, register
 
 
@@ -39,6 +38,7 @@ class ApprovalRequest(PersonRequestKind[Approval]):
     link_class = approvals.ApprovalLink
     button_label = "Lire et répondre"
     mail_kind = "governance.approval_request"
+    email_template = "association/governance/meetings/emails/approval_request.html"
 
     def get_expected_filter(self) -> Q:
         """Keep whoever has retired, because they still sign the minutes of the meetings that they chaired."""
@@ -64,19 +64,8 @@ class ApprovalRequest(PersonRequestKind[Approval]):
     def get_title(self, request: Approval) -> str:
         return f"{request} : {request.meeting.body}, {french_date(request.meeting.day)}"
 
-    def send_email(self, request: Approval, recipient: Any) -> None:
-        link = self.get_link(request, recipient).url
-        queue_email(
-            kind=self.mail_kind,
-            to=recipient.address,
-            template="association/governance/meetings/emails/approval_request.html",
-            context=get_meeting_email_context(request.meeting)
-            | {"approval": request, "person": request.person, "link": link},
-            recipient=recipient.record,
-        )
-
-    def get_campaign_url(self, campaign: Meeting) -> str:
-        return campaign.get_backoffice_url()
+    def get_email_context(self, request: Approval, recipient: Any) -> dict[str, Any]:
+        return super().get_email_context(request, recipient) | get_meeting_email_context(request.meeting)
 
     def describe_answer(self, request: Approval) -> str:
         return f"{request.get_subject_display()} : {request.outcome.lower()}"

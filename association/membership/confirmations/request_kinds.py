@@ -19,7 +19,6 @@ from association.people.recipients import Recipient
 from cms.backoffice.display import link_to_record
 from cms.core.errors import BusinessRuleError
 from cms.core.locks import lock_creation, lock_record
-from cms.mail.services import queue_email
 from cms.requests.kinds import Action, RequestLink, register
 
 
@@ -66,6 +65,7 @@ class ConfirmationRequest(OrganisationRequestKind[Confirmation]):
     form_class = NotedAnswerForm
     button_label = "Voir et confirmer"
     mail_kind = "membership.confirmation"
+    email_template = "association/membership/confirmations/emails/confirmation.html"
 
     def get_audience(self, campaign: ConfirmationCampaign) -> Mapping[str, QuerySet]:
         return {"organisation": Membership.objects.active().values_list("organisation", flat=True)}
@@ -113,19 +113,15 @@ class ConfirmationRequest(OrganisationRequestKind[Confirmation]):
     def get_title(self, request: Confirmation) -> str:
         return f"Confirmez les informations de votre organisation : {request.organisation}"
 
-    def send_email(self, request: Confirmation, recipient: Any) -> None:
+    def get_email_context(self, request: Confirmation, recipient: Any) -> dict[str, Any]:
         """Give the usual recipients the link to their page, which outlasts the campaign."""
-        if request.address:
-            url = self.get_link(request, recipient).url
-        else:
-            url = OrganisationLink(request.organisation, recipient.reader).url
-        queue_email(
-            kind=self.mail_kind,
-            to=recipient.address,
-            template="association/membership/confirmations/emails/confirmation.html",
-            context={"confirmation": request, "name": recipient.name, "url": url},
-            recipient=recipient.record,
-        )
+        context = super().get_email_context(request, recipient)
+        if not request.address:
+            context["url"] = OrganisationLink(request.organisation, recipient.reader).url
+        return context
+
+    def send_email(self, request: Confirmation, recipient: Any) -> None:
+        super().send_email(request, recipient)
         if request.address or isinstance(recipient.record, Person):
             person = None if request.address else recipient.record
             Confirmation.objects.filter(pk=request.pk).update(recipient=person)
@@ -151,9 +147,6 @@ class ConfirmationRequest(OrganisationRequestKind[Confirmation]):
         elif not request.remarks:
             request.is_exact = True
             mark_parts_confirmed(request.organisation)
-
-    def get_campaign_url(self, campaign: ConfirmationCampaign) -> str:
-        return campaign.get_backoffice_url()
 
     def describe_answer(self, request: Any) -> str:
         label = ConfirmationProgress(request.progress).label

@@ -83,9 +83,6 @@ class SignatureRequest(RequestKind[SigningLink]):
     def save_answer(self, request: SigningLink, values: Mapping[str, Any], user: User | None) -> None:
         raise BusinessRuleError("Une signature sur papier se saisit avec « Enregistrer une signature ».")
 
-    def get_campaign_url(self, campaign: SignatureCampaign) -> str:
-        return campaign.get_backoffice_url()
-
     def get_note_url(self, request: Any) -> str:
         query = {"texte": request.campaign.text_id}
         return reverse("membership:sign", args=[request.membership_id], query=query)

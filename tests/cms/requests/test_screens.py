@@ -75,7 +75,8 @@ def test_person_finds_their_request_in_mon_espace_and_answers_by_post_only(clien
     [task] = [panel for panel in client.get("/espace/").context["to_do"] if "/lecture/" in panel.url]
     client.get(task.url)
     assert get_request(campaign, "anne").answered_at is None
-    assert "Merci" in client.post(task.url, follow=True).text
+    for _click in range(2):
+        assert "Merci" in client.post(task.url, follow=True).text
     assert "/lecture/" not in client.get("/espace/").text
 
 

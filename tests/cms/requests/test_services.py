@@ -2,9 +2,12 @@
 
 import pytest
 
-from association.people.models import PersonEmail
+from association.merging.services.merging import merge
+from association.people.models import Person, PersonEmail
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message, State
+from cms.mail.services import queue_email
 from cms.requests import rules, sending, services
 from cms.requests.backoffice.section import count_statuses
 from cms.requests.models import Status
@@ -110,6 +113,7 @@ def test_figures_of_a_closed_campaign_ignore_later_departures(campaign):
 
 
 def test_reopening_sends_no_reminder_that_was_missed(campaign):
+    Message.objects.update(state=State.ACCEPTED)
     services.close(kind=KIND, campaign=campaign)
     advance_clock(6 * DAY)
     services.reopen(kind=KIND, campaign=campaign)
@@ -127,3 +131,65 @@ def test_past_deadline_and_future_answer_are_refused(campaign):
 def test_personal_request_goes_to_no_other_address(campaign):
     with pytest.raises(BusinessRuleError, match="n’existe pas"):
         services.change_recipient(request=get_request(campaign, "anne"), address="autre@chu.invalid")
+
+
+def get_waiting_addresses():
+    return sorted(Message.objects.filter(state=State.QUEUED).values_list("address", flat=True))
+
+
+def test_emails_that_have_not_left_are_cancelled_by_an_answer_or_a_withdrawal(campaign, settings):
+    settings.OUTBOX_KEEP_SECRET_BODIES = False
+    run_job(5)
+    services.record_answer(request=get_request(campaign, "anne"), values={})
+    assert get_waiting_addresses() == ["luc@chu.invalid"] * 2
+    services.withdraw(request=get_request(campaign, "luc"))
+    assert set(Message.objects.values_list("state", "text", "html")) == {(State.CANCELLED, "", "")}
+
+
+def test_closing_stops_the_emails_and_reopening_asks_those_who_got_none(campaign):
+    Message.objects.filter(address="anne@chu.invalid").update(state=State.ACCEPTED)
+    services.close(kind=KIND, campaign=campaign)
+    assert get_waiting_addresses() == []
+    services.reopen(kind=KIND, campaign=campaign)
+    assert [(message.kind, message.address) for message in run_job()] == [
+        ("requests.request", "luc@chu.invalid")
+    ]
+
+
+@pytest.mark.parametrize("sent_at", [{}, {"sent_at": None}], ids=["reminder", "request"])
+def test_request_that_fails_holds_back_no_other(campaign, monkeypatch, sent_at):
+    anne = get_request(campaign, "anne")
+    campaign.acknowledgements.update(next_email_on=today(), **sent_at)
+    Message.objects.all().delete()
+    monkeypatch.setattr(type(KIND), "get_title", lambda kind, request: str(1 / (request.pk - anne.pk)))
+    with pytest.raises(ZeroDivisionError):
+        sending.send_due_emails()
+    assert get_waiting_addresses() == ["luc@chu.invalid"]
+    assert get_request(campaign, "anne").next_email_on == today()
+
+
+def test_answer_given_while_the_job_runs_is_not_reminded(campaign, monkeypatch):
+    def queue_then_answer(**options):
+        monkeypatch.setattr(sending, "queue_email", queue_email)
+        queue_email(**options)
+        services.record_answer(request=get_request(campaign, "luc"), values={})
+
+    advance_clock(5 * DAY)
+    monkeypatch.setattr(sending, "BATCH_SIZE", 1)
+    monkeypatch.setattr(sending, "queue_email", queue_then_answer)
+    assert [message.address for message in run_job()] == ["anne@chu.invalid"]
+
+
+def test_deadline_that_is_corrected_at_once_is_announced_once(campaign):
+    with record_effects() as effects:
+        for days in (90, 9):
+            services.move_deadline(kind=KIND, campaign=campaign, due_on=today() + days * DAY)
+        run_request_tasks()
+    assert [address for _, address in effects.emails] == ["anne@chu.invalid", "luc@chu.invalid"]
+
+
+def test_text_that_was_read_under_one_record_is_not_asked_after_a_merge(campaign):
+    anne, luc = (get_request(campaign, name) for name in ("anne", "luc"))
+    services.record_answer(request=luc, values={})
+    merge(model=Person, survivor_id=anne.person_id, absorbed_id=luc.person_id, user=None)
+    assert count_statuses(KIND, campaign) == {Status.ANSWERED: 1}

@@ -273,6 +273,7 @@ def email_link(link: SigningLink, recipient: Recipient) -> None:
     template = f"association/membership/joining/emails/{name}.html"
     message = queue_email(
         kind=f"membership.{name}",
+        related_record=link,
         to=recipient.address,
         template=template,
         context=context | {"token": SignatureLink(link, recipient.reader).token},
