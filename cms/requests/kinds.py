@@ -6,7 +6,7 @@ Those who ask people or organisations start from `association.correspondence.req
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence, Set
-from datetime import timedelta
+from datetime import date, timedelta
 from enum import Enum, auto
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, Protocol, cast
@@ -26,6 +26,8 @@ from cms.requests.models import Campaign, DatedRequest, Request, Status
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
+
+    from cms.mail.models import Message
 
 EVERY_ROW = Q(pk__isnull=False)
 
@@ -136,6 +138,10 @@ class RequestKind[Row: Request]:
         """Return the keys of those to ask today, by subject field. By default, the app makes its own rows."""
         return {}
 
+    def get_default_deadline(self, campaign: Any) -> date | None:
+        """Return the deadline of a `DatedRequest` that is asked without one."""
+        return None
+
     def get_expected_filter(self) -> Q:
         """Match the requests whose subject is still concerned. Use `Exists()` for a to-many relation."""
         return EVERY_ROW
@@ -202,6 +208,9 @@ class RequestKind[Row: Request]:
             recipient=recipient.record,
             related_record=request,
         )
+
+    def send_reminder_copies(self, request: Row, recipient: Recipient, reminder: Message) -> None:
+        """Tell those who follow a request without answering it of a reminder, or of a new deadline."""
 
     def get_form(self, request: Row, **kwargs: Any) -> forms.BaseForm:
         return self.form_class(**kwargs)

@@ -285,7 +285,7 @@ def _email_answers(answers: Sequence[OwedAnswer], name: str, occasion: str) -> N
     recipient = answers[0].recipient
     is_for_one = all(answer.recipient.name == recipient.name for answer in answers)
     keys = ",".join(answer.key for answer in answers)
-    queue_email(
+    message = queue_email(
         kind="requests.reminder",
         to=recipient.address,
         template=f"cms/requests/emails/{name}.html",
@@ -294,6 +294,8 @@ def _email_answers(answers: Sequence[OwedAnswer], name: str, occasion: str) -> N
         related_record=answers[0].request if len(answers) == 1 else None,
         key=f"requests.{name}:{occasion}:{answers[0].mailbox}:{keys}",
     )
+    for answer in answers:
+        answer.kind.send_reminder_copies(answer.request, answer.recipient, message)
 
 
 def cancel_emails(request: Request) -> None:

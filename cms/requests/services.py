@@ -22,7 +22,7 @@ from cms.core.french import french_date
 from cms.core.locks import lock_record
 from cms.requests import rules, sending
 from cms.requests.kinds import Action, RequestKind, get_kind
-from cms.requests.models import Request, Status
+from cms.requests.models import DatedRequest, Request, Status
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -79,8 +79,11 @@ def ask[Row: Request](
     if not requests:
         raise BusinessRuleError("Il n’y a aucun destinataire.")
     first_day = today()
+    deadline = kind.get_default_deadline(campaign)
     for request in requests:
         request.next_email_on = first_day
+        if isinstance(request, DatedRequest) and not request.due_on:
+            request.due_on = deadline
     kind.model._default_manager.bulk_create(requests)
     if not is_open(kind, campaign):
         raise BusinessRuleError(CLOSED_MESSAGE)
