@@ -3,6 +3,8 @@
 from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
 from association.privacy.services.erasure import erase_person
+from cms.requests.kinds import get_kind
+from cms.requests.sending import mark_sent
 from knowledge.models import GuidelineAuthor, GuidelinePage, GuidelineReview
 from tests import factories
 from tests.association.merging.snapshots import diff_snapshots, take_snapshot
@@ -67,3 +69,11 @@ def test_erasing_author_keeps_page_and_removes_name(site, client):
     response = client.get(status.page.url)
     assert response.status_code == 200
     assert "Zélimkhan" not in response.text
+
+
+def test_automatic_reminder_does_not_block_the_undo_of_a_merge(site):
+    draft = knowledge_factories.create_draft(site, authors=[], attachments=[])
+    review = knowledge_factories.create_review(draft, "rose")
+    merge_record = absorb(factories.create_person(), review.person)
+    mark_sent(get_kind(GuidelineReview), get_kind(GuidelineReview).get_requests())
+    assert undo(merge=merge_record, user=None) == GuidelineReview.objects.get().person

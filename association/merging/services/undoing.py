@@ -24,6 +24,7 @@ from cms.core.locks import lock_record, lock_record_or_none
 from cms.core.models import AuditEntry
 from cms.mail.corrections import collect_messages, correct_messages
 from cms.mail.models import Message
+from cms.requests.models import Request
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -33,6 +34,8 @@ JOURNAL_ERASED_MESSAGE = "Le détail de cette fusion a été effacé : elle ne 
 ROW_CONFLICT_MESSAGE = "Un élément ajouté depuis la fusion empêche de l’annuler : supprimez-le d’abord."
 #: This many changed rows are named for each table. The others are only counted.
 MAX_NAMED_ROWS = 3
+#: A request is reminded without anybody deciding it, which must not block an undo.
+REMINDER_COLUMNS = {"sent_at", "next_email_on"}
 ALREADY_UNDONE_MESSAGE = "Cette fusion a déjà été annulée."
 
 
@@ -201,10 +204,12 @@ def _check_changed_rows(merge: Merge) -> list[str]:
         hashes_by_pk = {key: hashes for _, key, hashes in group}
         model = apps.get_model(label)
         rows = model._base_manager.in_bulk(list(hashes_by_pk))
+        unwatched = REMINDER_COLUMNS if issubclass(model, Request) else set()
         touched = []
         for key, hashes in hashes_by_pk.items():
             current_hashes = value_hashes(rows[key]) if key in rows else {}
-            different = [name for name, value in hashes.items() if current_hashes.get(name, value) != value]
+            watched = (hashes.keys() & current_hashes.keys()) - unwatched
+            different = [name for name in watched if current_hashes[name] != hashes[name]]
             if different or key not in rows:
                 touched.append((key, rows.get(key), different))
         messages += [_describe_changed_row(merge, model, *row) for row in touched[:MAX_NAMED_ROWS]]
