@@ -20,11 +20,21 @@ def convert_values(values):
         values["answered_at"] = noon.isoformat()
 
 
+def convert_email(values):
+    """Keep, in a review that a merge deleted, whether its stage will e-mail it."""
+    if not values["is_requested_by_email"]:
+        values["sent_at"] = None
+    elif not values["sent_at"]:
+        values["next_email_on"] = today().isoformat()
+
+
 def convert_journals(apps):
     for merge in apps.get_model("merging", "Merge").objects.filter(journal__icontains=LABEL):
         for entry in merge.journal["entries"]:
             if entry["model"] == LABEL:
                 convert_values(entry.get("before", {}))
+                if entry["action"] == "drop":
+                    convert_email(entry["before"])
         for label, _, hashes in merge.journal["row_hashes"]:
             if label == LABEL:
                 hashes.pop("address", None)
@@ -43,7 +53,8 @@ def convert(apps, schema_editor):
     rows.update(address="")
     rows.filter(is_requested_by_email=False).update(sent_at=None)
     # A review that is planned for another stage has no recipient, so its e-mail waits for that stage.
-    planned = rows.filter(is_requested_by_email=True, sent_at=None, answered_on=None, withdrawn_on=None)
+    # A withdrawn one is planned too, since undoing a departure brings it back.
+    planned = rows.filter(is_requested_by_email=True, sent_at=None, answered_on=None)
     state_of_stage = Concat(F("stage"), models.Value("_review"))
     planned.exclude(page__lifecycle__state=state_of_stage).update(next_email_on=today())
     accounts = apps.get_model(settings.AUTH_USER_MODEL).objects.values("pk")
