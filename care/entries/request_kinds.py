@@ -27,14 +27,14 @@ class ValidationLink(RequestLink[ValidationBatch]):
 
 @register
 class ValidationRequest(RequestKind[ValidationBatch]):
-    """A batch goes only to its `address`. Withdrawing it deletes it, so it has its own action for that."""
+    """A batch goes only to its `address`. It has its own actions to change that, and to be withdrawn."""
 
     code = "validation"
     label = "Validation des annuaires"
     model = ValidationBatch
     view_permission = "care.view_validationbatch"
     change_permission = "care.manage_validationbatch"
-    actions = frozenset({Action.NOTE_ANSWER, Action.CHANGE_RECIPIENT, Action.MOVE_DEADLINE})
+    actions = frozenset({Action.NOTE_ANSWER, Action.MOVE_DEADLINE})
     link_class = ValidationLink
     is_signature = True
     button_label = "Lire et valider"

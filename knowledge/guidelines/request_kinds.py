@@ -22,6 +22,7 @@ from cms.core.french import french_date
 from cms.links import tokens
 from cms.requests.kinds import Action, RequestLink, register
 from knowledge.guidelines.rules import State
+from knowledge.guidelines.services.reviews import check_can_review
 from knowledge.guidelines.services.states import lock_guideline
 from knowledge.models import GuidelineLifecycle, GuidelineReview
 
@@ -136,6 +137,9 @@ class ReviewRequest(PersonRequestKind[GuidelineReview]):
 
     def lock_campaign(self, campaign: GuidelineLifecycle) -> GuidelineLifecycle:
         return lock_guideline(campaign)
+
+    def before_restore(self, request: GuidelineReview) -> None:
+        check_can_review(request.page.lifecycle, request.stage, request.person)
 
     def after_action(self, action: Action, record: Any, user: User | None) -> None:
         """Keep the link of a withdrawn request from working again if the review is asked again."""

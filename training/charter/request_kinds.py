@@ -9,6 +9,7 @@ from association.people.models import Person
 from association.people.models.interests import hash_declarant_email
 from association.people.services.email_verification import get_all_verified_addresses
 from cms.core.dated import today
+from cms.links.tokens import MAX_REQUEST_DURATION
 from cms.requests.kinds import Action, Recipient, RequestLink, register
 from training.charter.models import FundingCharter, ProgrammeInterest
 from training.charter.rules.lifecycle import CharterState
@@ -53,6 +54,9 @@ class InterestsLink(RequestLink[ProgrammeInterest]):
             # After a merge, or in a reminder, the address of the link may not be that of the row.
             emails = interest.person.get_trusted_emails()
             interest.email = next((email for email in emails if hash_declarant_email(email) == self.data), "")
+        has_successor = interest.sent_at and interest.sent_at > self.issued_at + MAX_REQUEST_DURATION
+        if has_successor and not is_moved and interest.email.lower() != self.get_required_email().lower():
+            return False  # A later e-mail has brought another link to the preferred address.
         return bool(interest.email) and interest.charter.accepts_declarations
 
 

@@ -7,7 +7,6 @@ from datetime import date
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from django.contrib.contenttypes.models import ContentType
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
@@ -21,7 +20,7 @@ from cms.core.cleaners import canonical_email
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
-from cms.core.locks import lock_record
+from cms.core.locks import lock_creation, lock_record
 from cms.requests.kinds import get_kind
 from cms.requests.services import ask_again, set_answered
 
@@ -73,8 +72,7 @@ def make_batch(*, user: User | None = None) -> ValidationBatch:
     Raises:
         BusinessRuleError: Another batch awaits its answer, or no change is waiting.
     """
-    # This row exists even before the first batch.
-    lock_record(ContentType.objects.get_for_model(ValidationBatch))
+    lock_creation(ValidationBatch)
     entries = _lock_entries(get_next_batch_lines())
     if blocker := get_batch_blocker():
         raise BusinessRuleError(blocker)
@@ -107,7 +105,9 @@ def send_link(
     if due_on and due_on < today():
         raise BusinessRuleError("La date limite est déjà passée.")
     ValidationLink.revoke(batch)
-    batch.address = canonical_email(to)
+    address = canonical_email(to)
+    audit.record(batch, "care.send_batch", user=user, changes={"sent_to": [batch.address, address]})
+    batch.address = address
     batch.due_on = due_on
     batch.save()
     ask_again(kind=get_kind(ValidationBatch), campaign=batch, requests=[batch], user=user)
@@ -203,9 +203,6 @@ def check_batch_is_open(batch: ValidationBatch) -> None:
 
 
 def _lock_open_batch(batch: ValidationBatch) -> ValidationBatch:
-    try:
-        locked_batch = lock_record(batch)
-    except ValidationBatch.DoesNotExist:
-        raise BusinessRuleError("Ce lot a été retiré.") from None
+    locked_batch = lock_record(batch, if_missing="Ce lot a été retiré.")
     check_batch_is_open(locked_batch)
     return locked_batch

@@ -88,6 +88,14 @@ def _email_reviewers_of_stage(lifecycle: GuidelineLifecycle, user: User | None) 
         ask_again(kind=kind, campaign=lifecycle, requests=reviews, user=user)
 
 
+def check_can_review(lifecycle: GuidelineLifecycle, stage: str, person: Person) -> None:
+    """Raise BusinessRuleError if an author is chosen as an external reviewer."""
+    if stage == Stage.EXTERNAL:
+        content = get_latest_contents([lifecycle])[lifecycle.pk]
+        if person.pk in get_author_ids(content):
+            raise BusinessRuleError(f"{person} est auteur de ce référentiel : choisissez quelqu’un d’autre.")
+
+
 def get_default_deadline() -> date:
     return today() + DEFAULT_REVIEW_TIME
 
@@ -118,10 +126,7 @@ def request_review(
     lifecycle = lock_guideline(lifecycle)
     check_in_preparation(lifecycle)
     person.check_not_departed()
-    if stage == Stage.EXTERNAL:
-        content = get_latest_contents([lifecycle])[lifecycle.pk]
-        if person.pk in get_author_ids(content):
-            raise BusinessRuleError(f"{person} est auteur de ce référentiel : choisissez quelqu’un d’autre.")
+    check_can_review(lifecycle, stage, person)
     if is_requested_by_email and not person.preferred_email:
         raise BusinessRuleError(
             f"{person} n’a pas d’adresse e-mail : ajoutez-en une, ou décochez « Lui envoyer un e-mail »."

@@ -79,7 +79,8 @@ def test_link_is_emailed_to_the_authority_alone_and_replaces_the_previous_one(bo
     with record_effects() as effects:
         batches.send_link(batch=batch, to=AUTHORITY, due_on=days_from_today(10))
     assert read_fields(batch, "address", "next_email_on") == (AUTHORITY, days_from_today(7))
-    assert (effects.actions, effects.emails) == (["requests.ask"], [("care.batch", AUTHORITY)])
+    assert effects.emails == [("care.batch", AUTHORITY)]
+    assert effects.entries[0].values == {"sent_to": ["moi@exemple.invalid", AUTHORITY]}
     assert effects.messages[0].is_secret
     assert ValidationLink.get_revocations(batch.pk).count() == 2
     with pytest.raises(BusinessRuleError, match="remplacé"):

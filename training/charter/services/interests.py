@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.db import transaction
+from django.utils import timezone
 
 from association.people.models import InterestDeclaration, Person, User
 from association.people.models.interests import hash_declarant_email
@@ -18,7 +19,6 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, check_length
 from cms.core.locks import lock_records
 from cms.requests.kinds import get_kind
-from cms.requests.sending import mark_sent
 from cms.requests.services import ask_again, get_requests_to_remind, remind, set_answered
 from training.catalogue.models import Course
 from training.charter.models import FundingCharter, ProgrammeInterest
@@ -64,7 +64,7 @@ def request_declaration(*, interest: ProgrammeInterest, user: User | None = None
     if has_valid_declaration(interest):
         interest.request_deadline = None  # Nothing is owed, so there is neither a deadline nor a reminder.
         kind.send_email(interest, recipients[0])
-        mark_sent(kind, [interest])
+        charter.interests.filter(pk=interest.pk).update(sent_at=timezone.now())
         audit.record(charter, "charter.ask_interests", user=user, data={"person": interest.person_id})
     else:
         _ask(charter, [interest], user)

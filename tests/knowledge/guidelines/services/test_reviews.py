@@ -6,7 +6,7 @@ from wagtail.models import WorkflowState
 from cms.core.errors import BusinessRuleError
 from cms.requests.kinds import get_kind
 from cms.requests.sending import send_due_emails
-from cms.requests.services import record_answer, remind, withdraw
+from cms.requests.services import record_answer, remind, restore, withdraw
 from knowledge.guidelines.rules import GuidelineAction
 from knowledge.guidelines.services import reviews
 from knowledge.guidelines.services.states import apply_guideline_action
@@ -121,3 +121,12 @@ def test_review_by_email_needs_an_address_and_a_deadline_to_come(draft):
     person = factories.create_person(email="rose@chu.invalid")
     with pytest.raises(BusinessRuleError, match="passée"):
         reviews.request_review(**values, person=person, due_on=days_from_today(-1))
+
+
+def test_external_review_is_not_restored_for_somebody_who_has_become_an_author(draft):
+    author = draft.page.get_latest_revision_as_object().authors.get().person
+    review = draft.page.reviews.create(
+        version=1, stage="external", person=author, withdrawn_on=factories.today()
+    )
+    with pytest.raises(BusinessRuleError, match="est auteur"):
+        restore(request=review)

@@ -1,5 +1,6 @@
 """Requesting, receiving and examining the declarations of interests of a team."""
 
+import re
 from datetime import timedelta
 from functools import partial
 
@@ -10,7 +11,7 @@ from association.people.models import PersonEmail
 from association.people.services.declarations import declare_interests
 from cms.core.dated import today
 from cms.requests.kinds import get_kind
-from cms.requests.sending import get_owed_answers, list_owed_answers
+from cms.requests.sending import get_owed_answers, list_owed_answers, send_due_emails
 from tests import factories
 from tests.clock import advance_clock
 from tests.effects import record_effects
@@ -91,6 +92,26 @@ def test_reminder_to_another_address_shows_only_what_was_declared_under_it(draft
         "intervenante@exemple.invalid",
         "autre@exemple.invalid",
     ]
+
+
+def test_reminder_to_a_new_address_ends_the_earlier_link_and_its_own_declares(draft):
+    token = ask(draft)
+    add_preferred_address(draft.interests.get().person)
+    advance_clock(7 * DAY)
+    with record_effects() as effects:
+        send_due_emails()
+    [reminded] = re.findall(r"/interets/([^/]+)/", effects.messages[0].text)
+    assert InterestsLink.load(token) is None
+    interests.answer_by_link(interest=InterestsLink.load(reminded).target, nothing_to_declare=True)
+    assert not KIND.get_awaited()
+
+
+def test_link_sent_to_correct_a_reused_declaration_keeps_its_date(draft):
+    answer(draft)
+    charter = open_with_same_speaker(draft, "Autre")
+    ask(charter)
+    assert charter.interests.get().sent_on == today()
+    assert not KIND.get_awaited()
 
 
 def test_account_is_given_the_link_only_if_it_verified_that_address_itself(draft):
