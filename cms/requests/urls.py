@@ -4,4 +4,4 @@ from django.urls import path
 
 from cms.requests.views import AnswerView
 
-urlpatterns = [path("demande/<str:token>/", AnswerView.as_view(), name="request_answer")]
+urlpatterns = [path("votre-reponse/<str:token>/", AnswerView.as_view(), name="request_answer")]

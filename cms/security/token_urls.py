@@ -24,7 +24,6 @@ TOKEN_PATH_PREFIXES = (
     "compte/premier",
     "confirmation",
     "declaration",
-    "demande",
     "donnees-a-rendre",
     "espace/profil/adresses/confirmer",
     "financement-a-signer",
@@ -53,6 +52,7 @@ TOKEN_PATH_PREFIXES = (
     "suivre/confirmer",
     "suivre/stop",
     "vote/recus",
+    "votre-reponse",
 )
 #: A URL may be percent-encoded inside another one: /compte/login/?next=%2Fseances%2F…
 SLASH_PATTERN = "(?:/|%(?:25)*2F)"

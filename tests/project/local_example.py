@@ -98,7 +98,7 @@ def check_request() -> None:
     staff = Client()
     staff.force_login(user)
     staff.post(reverse("wagtailsnippets_loans_inventory:add"), {"due_on": "2099-01-01"})
-    [path] = set(re.findall(r"/demande/[^/]+/", Message.objects.get(kind="requests.request").text))
+    [path] = set(re.findall(r"/votre-reponse/[^/]+/", Message.objects.get(kind="requests.request").text))
     assert "Merci" in Client().post(path, {"condition": "Écran rayé"}, follow=True).text
     screen = reverse("requests:campaign", args=["inventaire", Inventory.objects.get().pk])
     assert "Écran rayé" in staff.get(screen).text

@@ -29,6 +29,6 @@ URL_PARAMETERS = {
     ("/admin/questionnaire/", "pk"): get_draft_pk,
     ("/admin/questionnaire/inspect/", "pk"): lambda: get_awaited_response().questionnaire_id,
     ("/admin/questionnaire/reponses/", "pk"): lambda: get_awaited_response().questionnaire_id,
-    ("/demande/<str:token>/questions/", "token"): get_token,
-    ("/demande/<str:token>/transmettre/", "token"): get_token,
+    ("/votre-reponse/<str:token>/questions/", "token"): get_token,
+    ("/votre-reponse/<str:token>/transmettre/", "token"): get_token,
 }

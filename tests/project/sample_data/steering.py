@@ -64,7 +64,6 @@ def fill_subpath(path):
 
 URL_PARAMETERS = {
     ("/lecture/", "token"): get_acknowledgement_token,
-    ("/demande/", "token"): lambda: f"lecture.{get_acknowledgement_token()}",
     ("/admin/demandes/", "kind"): lambda: "lecture",
     ("/admin/demandes/", "pk"): lambda: Acknowledgement.objects.get().round_id,
     ("/admin/demandes/<slug:kind>/destinataire/", "pk"): lambda: Acknowledgement.objects.get().pk,
