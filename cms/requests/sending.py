@@ -100,7 +100,7 @@ def _find_kinds_with_rows(rows_by_kind: Mapping[RequestKind, QuerySet]) -> list[
         rows.filter(kind.get_open_filter()).order_by().values_list(Value(kind.code))
         for kind, rows in rows_by_kind.items()
     )
-    codes = {code for (code,) in first.union(*others)}
+    codes = {code for (code,) in first.union(*others).order_by()}
     return [kind for kind in rows_by_kind if kind.code in codes]
 
 
