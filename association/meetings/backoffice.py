@@ -4,13 +4,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
 
-from django.utils.functional import cached_property
 from wagtail.admin import messages
 
 from association.meetings.emails import NotificationResult
-from association.meetings.forms import CancelMeetingForm, describe_cancellation
 from association.meetings.models import BaseMeeting
-from association.meetings.services import get_reminder_error
 from cms.backoffice.mail.local_mailbox import get_local_mailbox_buttons
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.mail.counts import describe_planned_emails
@@ -89,35 +86,3 @@ class RecipientListView(NotifyInviteesView):
             "sections": sections.items(),
             "without_email": [addressee for addressee in self.addressees if not addressee.email],
         }
-
-
-class BaseRemindView(RecipientListView):
-    """The action that sends a reminder to the invitees who have not answered."""
-
-    slug = "relancer"
-    label = "Relancer"
-    icon = "mail"
-    success_message = "la relance est enregistrée."
-
-    @cached_property
-    def error(self) -> str | None:
-        return get_reminder_error(self.object, self.addressees)
-
-    @property
-    def can_send(self) -> bool:
-        return not self.error
-
-    def get_consequences(self) -> list[str]:
-        return [self.error or f"{self.email_count_display}, uniquement aux personnes qui n’ont pas répondu."]
-
-
-class BaseCancelView(NotifyInviteesView):
-    """The action that cancels a meeting and, unless it is a draft, e-mails the reason to the invitees."""
-
-    slug = "annuler"
-    icon = "cross"
-    is_destructive = True
-    form_class = CancelMeetingForm
-
-    def get_consequences(self) -> list[str]:
-        return describe_cancellation(self.object, self.email_count_display)

@@ -20,7 +20,8 @@ from association.governance.meetings.services.meeting_emails import (
 from association.governance.meetings.services.meeting_state import check_action_allowed
 from association.governance.models import EX_OFFICIO, GUESTS, Body, Meeting
 from association.governance.votes.services.usual_votes import plan_meeting_with_votes
-from association.meetings.backoffice import Addressee, BaseCancelView, NotifyInviteesView
+from association.meetings.backoffice import Addressee, NotifyInviteesView
+from association.meetings.forms import CancelMeetingForm, describe_cancellation
 from association.membership.models import College
 from association.people.organisation_links import get_copy_addresses
 from cms.backoffice import detail_buttons
@@ -180,8 +181,15 @@ class InviteGuestView(NotifyParticipantsView):
         return [*sentences, "Aucun e-mail n’est envoyé." if self.object.outside_convocation else sent]
 
 
-class CancelMeetingView(BaseCancelView, NotifyParticipantsView):
+class CancelMeetingView(NotifyParticipantsView):
+    slug = "annuler"
     label = "Annuler la séance"
+    icon = "cross"
+    is_destructive = True
+    form_class = CancelMeetingForm
     meeting_action = MeetingAction.CANCEL
     service = staticmethod(convocation.cancel)
     success_message = "la séance est annulée."
+
+    def get_consequences(self) -> list[str]:
+        return describe_cancellation(self.object, self.email_count_display)

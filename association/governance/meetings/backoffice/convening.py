@@ -24,7 +24,7 @@ from association.governance.meetings.services import convocation, rescheduling, 
 from association.governance.meetings.services.meeting_emails import get_meeting_recipients
 from association.governance.meetings.services.participants import get_roll_to_convene
 from association.governance.models import Meeting
-from association.meetings.backoffice import BaseRemindView, RecipientListView
+from association.meetings.backoffice import RecipientListView
 from association.meetings.models import BaseMeeting
 from association.meetings.schedule import format_long_date, format_meeting_place, format_meeting_time
 from association.membership.models import College
@@ -239,11 +239,15 @@ class UpdateParticipantsView(ParticipantListView):
         return record.get_backoffice_url()
 
 
-class RemindParticipantsView(BaseRemindView, ParticipantListView):
+class RemindParticipantsView(ParticipantListView):
     """The reminder to those who have not answered. `?college=` limits it to one college."""
 
+    slug = "relancer"
+    label = "Relancer"
+    icon = "mail"
     meeting_action = MeetingAction.REMIND
     service = staticmethod(convocation.send_meeting_reminders)
+    success_message = "la relance est enregistrée."
 
     @cached_property
     def college(self) -> College | None:
@@ -259,6 +263,13 @@ class RemindParticipantsView(BaseRemindView, ParticipantListView):
     def recipients(self):
         participants = [] if self.error else convocation.get_participants_to_remind(self.object, self.college)
         return get_meeting_recipients(self.object, participants)
+
+    @property
+    def can_send(self) -> bool:
+        return not self.error
+
+    def get_consequences(self) -> list[str]:
+        return [self.error or f"{self.email_count_display}, uniquement aux personnes qui n’ont pas répondu."]
 
     def get_page_subtitle(self) -> str:
         return f"{self.object} · {self.college}" if self.college else str(self.object)
