@@ -124,6 +124,8 @@ class Play:
         with record_effects() as effects:
             if Action.CHANGE_RECIPIENT in self.kind.actions:
                 services.change_recipient(request=self.request, address=NEW_ADDRESS)
+            elif self.scenario.readdress:
+                self.scenario.readdress(NEW_ADDRESS)
             else:
                 person = self.scenario.person
                 change_address(person=person, former=ADDRESS, address=NEW_ADDRESS, user=self.administrator)

@@ -19,6 +19,7 @@ class Scenario:
         person: The owner of that address, if it is somebody's.
         answer: It answers as the page of the link does, if not by `record_answer()` with `values`.
         close: It ends the campaign, if staff have no « Clore » for it.
+        readdress: It sends the request to the given address, if the app has its own action for that.
     """
 
     request: Any
@@ -26,3 +27,4 @@ class Scenario:
     values: dict = field(default_factory=dict)
     answer: Callable[[], object] | None = None
     close: Callable[[], object] | None = None
+    readdress: Callable[[str], object] | None = None

@@ -14,4 +14,5 @@ def build(fixtures):
             batch=batch, refusal_reasons_by_change_id={}, signatory="Durand"
         ),
         close=lambda: batches.withdraw_batch(batch=batch),
+        readdress=lambda address: batches.send_link(batch=batch, to=address, due_on=days_from_today(32)),
     )
