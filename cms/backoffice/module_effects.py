@@ -9,7 +9,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Set
 
-from django.db.models import QuerySet
+from django.apps import apps
+from django.db.models import Q, QuerySet
 from wagtail.models import Page, get_page_models
 
 from cms.core.french import format_thousands
@@ -38,7 +39,11 @@ def get_queued_emails(modules: Set[Module]) -> QuerySet[Message]:
     """Return the e-mails of these modules that have not left yet, except security warnings."""
     queued = Message.objects.filter(state=State.QUEUED).exclude(kind__in=get_warning_codes())
     kinds = queued.order_by().values_list("kind", flat=True).distinct()
-    return queued.filter(kind__in=[kind for kind in kinds if modules & set(get_mail_kind_modules(kind))])
+    own_kinds = [kind for kind in kinds if modules & set(get_mail_kind_modules(kind))]
+    # Requests share their kinds of e-mail, so their record tells the module.
+    labels = [model._meta.label_lower for model in apps.get_models() if modules & set(get_modules(model))]
+    is_own_request = Q(kind__startswith="requests.", related_record__regex=f"^({'|'.join(labels)}):")
+    return queued.filter(Q(kind__in=own_kinds) | is_own_request)
 
 
 def describe_ongoing_work(modules: Set[Module]) -> list[str]:

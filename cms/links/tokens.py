@@ -169,15 +169,6 @@ class PersonalLink[Target: Model]:
         return cls.load_payload(payload)
 
     @classmethod
-    def has_lost_target(cls, token: str) -> bool:
-        """Return whether a token is genuine, and its target is gone."""
-        try:
-            target_id = cls._get_signer().unsign_object(token)[0]
-            return cls.get_target(target_id) is None
-        except signing.BadSignature:
-            return False
-
-    @classmethod
     def load_payload(cls, payload: list[Any]) -> Self | None:
         """Return the link of a token whose signature is verified, or None if the link has ended."""
         target_id, recipient_id, timestamp, email_hash = payload[:REQUIRED_LENGTH]

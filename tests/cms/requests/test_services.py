@@ -4,8 +4,10 @@ import pytest
 
 from association.merging.services.merging import merge
 from association.people.models import Person, PersonEmail
+from cms.backoffice.module_effects import get_queued_emails
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.modules import Module
 from cms.mail.models import Message, State
 from cms.mail.services import queue_email
 from cms.requests import rules, sending, services
@@ -154,6 +156,11 @@ def test_closing_stops_the_emails_and_reopening_asks_those_who_got_none(campaign
     assert [(message.kind, message.address) for message in run_job()] == [
         ("requests.request", "luc@chu.invalid")
     ]
+
+
+def test_waiting_emails_belong_to_the_module_of_their_request(campaign):
+    assert get_queued_emails({Module.ACKNOWLEDGEMENTS}).count() == 2
+    assert get_queued_emails({Module.BILLING}).count() == 0
 
 
 @pytest.mark.parametrize("sent_at", [{}, {"sent_at": None}], ids=["reminder", "request"])
