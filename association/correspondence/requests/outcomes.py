@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from django.db.models import QuerySet
+
 from association.involvements.events import Change, EventKind, Outcome
 from association.involvements.resending import Resend
 from association.people.models import Person
@@ -31,6 +33,7 @@ class WithdrawRequest(Outcome[Any]):
 
 class ResendRequest(Resend[Request]):
     subject = "la demande"
+    unwatched = WithdrawRequest.unwatched
 
     def __init__(self, kind: RequestKind) -> None:
         self.send_permissions = kind.get_permissions(to_change=True)
@@ -41,6 +44,9 @@ class ResendRequest(Resend[Request]):
     def is_due(self, row: Request, person: Person) -> bool:
         kind = get_kind(type(row))
         return kind.get_awaited().contains(row) and person in kind.get_readers(row)
+
+    def get_watched_rows(self, row: Request, change: Change) -> list[QuerySet]:
+        return [type(row)._base_manager.filter(pk=row.pk)]
 
     def send(self, row: Request, person: Person, user: Any) -> None:
         kind = get_kind(type(row))
