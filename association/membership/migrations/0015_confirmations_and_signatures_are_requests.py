@@ -3,10 +3,28 @@ from django.db import migrations, models
 from django.db.models import Exists, F, OuterRef, Q, Subquery
 from django.db.models.functions import TruncDate
 
+from cms.ops.full_export.removed_data import save_rows
 from cms.requests.migration_steps import add_request_fields, copy_days
+
+LINK = "membership.signinglink"
+SAVE_LINKS = save_rows(
+    "membership.SigningLink",
+    "Anciens liens de signature",
+    {
+        "Adhérent": "membership__organisation__name",
+        "Texte": "campaign__text__kind",
+        "Version": "campaign__text__version",
+        "Adresse": "email",
+        "Créé le": "created_at",
+        "Dernier e-mail le": "sent_at",
+        "E-mails envoyés": "email_count",
+        "Annulé le": "revoked_at",
+    },
+)
 
 
 def convert_confirmations(apps):
+    """Who closed a campaign, and at what time, stays in its entry of the audit log."""
     campaigns = apps.get_model("membership", "ConfirmationCampaign").objects
     campaigns.update(closed_on=TruncDate("closed_at"))
     rows = apps.get_model("membership", "Confirmation").objects.all()
@@ -32,6 +50,16 @@ def convert_merge_journals(apps):
             merge.save(update_fields=["journal"])
 
 
+def forget_links(apps, keys):
+    """Keep it possible to undo a merge that moved one of the links that go."""
+    for merge in apps.get_model("merging", "Merge").objects.filter(journal__has_key="row_hashes"):
+        hashes = [row for row in merge.journal["row_hashes"] if row[0] != LINK or row[1] not in keys]
+        if hashes != merge.journal["row_hashes"]:
+            entries = [row for row in merge.journal["entries"] if row["model"] != LINK or row["pk"] not in keys]
+            merge.journal |= {"row_hashes": hashes, "entries": entries}
+            merge.save(update_fields=["journal"])
+
+
 def convert_signatures(apps):
     campaigns = apps.get_model("membership", "SignatureCampaign").objects
     campaigns.update(closed_on=TruncDate("closed_at"))
@@ -48,6 +76,9 @@ def convert_signatures(apps):
     for link in best_first:
         if kept.setdefault((link.membership_id, link.campaign_id), link) != link:
             replaced.append(link.pk)
+    if replaced or links.filter(email_count__gt=1).exists():
+        SAVE_LINKS.code(apps, None)
+    forget_links(apps, replaced)
     links.filter(pk__in=replaced).delete()
 
     signatures = apps.get_model("membership", "Signature").objects
