@@ -192,6 +192,7 @@ class StaffDatePollView(DatePollMixin, TransitionView):
             return []
         return [
             f"{self.audience} reçoit un e-mail pour indiquer ses disponibilités.",
+            "Sans réponse, une relance part la veille de la date limite, fixée dans une semaine au plus.",
             "Une date sans horaire reprend celui de la précédente.",
         ]
 

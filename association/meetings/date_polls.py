@@ -16,7 +16,6 @@ from django.utils import timezone
 from association.meetings.models import BaseMeeting, DatePoll, DatePollInvitee, DatePollOwner
 from association.meetings.schedule import Slot, format_meeting_time
 from cms.core import audit
-from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.locks import lock_record
 from cms.mail.counts import describe_email_count
@@ -121,8 +120,7 @@ def add_dates(*, owner: DatePollOwner, slots: Iterable[Slot], user: User | None 
     kind = get_kind(DatePollInvitee)
     keys = {slot.key for slot in added}
     asked = [row for row in poll.invitees.filter(withdrawn_on=None) if not keys.issubset(row.answers)]
-    deadline = requests.get_deadline(kind, poll)
-    poll.invitees.update(due_on=deadline if deadline and deadline >= today() else None)
+    poll.invitees.update(due_on=kind.get_default_deadline(poll))
     requests.ask_again(kind=kind, campaign=poll, requests=asked, user=user)
     return _describe_emails(_get_invitees(poll).filter(pk__in=[row.pk for row in asked]))
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any
 
 from django import forms
@@ -12,12 +12,12 @@ from django.utils import timezone
 
 from association.correspondence.requests.kinds import PersonRequestKind
 from association.meetings.models import DatePoll, DatePollInvitee, DatePollOwner
-from association.meetings.schedule import format_meeting_time
+from association.meetings.schedule import choose_deadline, format_meeting_time
 from cms.core.dated import ends_after_q, today
 from cms.core.modules import is_available
 from cms.requests.kinds import Action, RequestLink, register
 from cms.requests.models import Status
-from cms.requests.services import set_awaited
+from cms.requests.services import get_deadline, set_awaited
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -38,7 +38,7 @@ class DatePollLink(RequestLink[DatePollInvitee]):
 class DatePollRequest(PersonRequestKind[DatePollInvitee]):
     """The poll of a group or of a body, whose permission and module it follows.
 
-    A request is answered once it has an answer for every date. It has no deadline until staff set one.
+    A request is answered once it has an answer for every date.
     """
 
     code = "sondage"
@@ -57,6 +57,14 @@ class DatePollRequest(PersonRequestKind[DatePollInvitee]):
     def get_audience(self, campaign: DatePoll) -> Mapping[str, QuerySet]:
         members = campaign.owner.get_polled_members().filter(person__departed_on=None)
         return {"person": members.values_list("person", flat=True)}
+
+    def get_default_deadline(self, campaign: DatePoll) -> date:
+        """Return the deadline that the others have, unless it has come."""
+        deadline = get_deadline(self, campaign)
+        if deadline and deadline > today():
+            return deadline
+        days = [timezone.localdate(slot.starts_at) for slot in campaign.slots]
+        return choose_deadline(min((day for day in days if day > today()), default=today()))
 
     def get_expected_filter(self) -> Q:
         is_member = NO_ROW

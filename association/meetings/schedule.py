@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
+from cms.core.dated import today
 from cms.core.french import format_time_zone_note, french_date, french_time
 
 if TYPE_CHECKING:
@@ -99,3 +100,8 @@ def format_meeting_place(meeting: BaseMeeting) -> str:
         return "À distance"
     place = meeting.place or "Lieu à préciser"
     return place if meeting.mode == "on_site" else f"{place}, ou à distance"
+
+
+def choose_deadline(needed_on: date) -> date:
+    """Return the default deadline of an answer: in a week, or the eve of the day when it is needed."""
+    return max(today(), min(today() + timedelta(weeks=1), needed_on - timedelta(days=1)))

@@ -1,5 +1,6 @@
 """The services of date polls."""
 
+from datetime import timedelta
 from types import SimpleNamespace
 
 import pytest
@@ -10,7 +11,7 @@ from association.meetings import date_polls
 from association.meetings.merging import merge_invitees
 from association.meetings.models import DatePoll, DatePollInvitee
 from association.meetings.request_kinds import DatePollLink
-from association.meetings.schedule import Slot, format_meeting_time
+from association.meetings.schedule import Slot, choose_deadline, format_meeting_time
 from association.meetings.tasks import delete_expired_polls
 from cms.backoffice.roles import Role
 from cms.core.dated import today
@@ -18,8 +19,8 @@ from cms.core.modules import Module
 from cms.privacy.table_policies import get_table_policies
 from cms.requests.backoffice.section import count_statuses
 from cms.requests.kinds import get_kind
-from cms.requests.sending import get_owed_answers
-from cms.requests.services import record_answer
+from cms.requests.sending import get_owed_answers, send_due_emails
+from cms.requests.services import ask, record_answer
 from tests import factories
 from tests.association.governance.meetings.scenes import (
     create_body,
@@ -31,6 +32,7 @@ from tests.association.governance.meetings.scenes import (
     refusal,
     reload,
 )
+from tests.clock import advance_clock
 from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
 
@@ -62,6 +64,24 @@ def answer(name, answers):
     invitee = DatePollInvitee.objects.get(person__last_name=name)
     record_answer(request=invitee, values={slot.key: value for slot, value in answers.items()})
     return invitee.person
+
+
+def test_a_poll_has_a_deadline_which_newcomers_share_and_reminds_by_itself(owner):
+    poll = owner.date_poll
+    advance_clock(timedelta(days=1))
+    create_seat(owner, create_person("Cahors"))
+    ask(kind=KIND, campaign=poll)
+    assert {row.due_on for row in poll.invitees.all()} == {today() + timedelta(days=6)}
+    answer("Albi", {FIRST: "yes", SECOND: "no"})
+    advance_clock(timedelta(days=5))
+    with record_effects() as effects:
+        send_due_emails()
+    assert effects.emails == [("requests.reminder", get_address(name)) for name in ("Brive", "Cahors")]
+
+
+@pytest.mark.parametrize(("needed_in", "due_in"), [(40, 7), (4, 3), (0, 0)])
+def test_default_deadline_is_in_a_week_or_on_the_eve(needed_in, due_in):
+    assert choose_deadline(today() + timedelta(days=needed_in)) == today() + timedelta(days=due_in)
 
 
 def test_a_poll_is_sent_once_to_each_person_who_has_an_address(db):

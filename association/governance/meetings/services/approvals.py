@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import cast
 
 from django.conf import settings
@@ -17,7 +17,7 @@ from association.governance.bodies.signatories import (
     get_president,
 )
 from association.governance.meetings.minutes_document import render_minutes_pdf
-from association.governance.meetings.rules.meetings import MeetingAction
+from association.governance.meetings.rules.meetings import MeetingAction, get_convocation_deadline
 from association.governance.meetings.services import minutes
 from association.governance.meetings.services.meeting_emails import get_meeting_email_context
 from association.governance.meetings.services.meeting_state import (
@@ -36,6 +36,7 @@ from association.governance.meetings.services.minutes_distribution import (
 )
 from association.governance.meetings.services.officers import get_possible_chairs
 from association.governance.models import Approval, Meeting, Officer, Resolution, Seat
+from association.meetings.schedule import choose_deadline
 from association.people.models import Person, User
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, get_refusal
@@ -232,19 +233,30 @@ def request_approval(*, meeting: Meeting, subject: str, user: User | None = None
     kind = get_kind(Approval)
     content_hash = get_content_hash(meeting, subject)
     values: dict = {"person": person, "requested_by": user, "content_hash": content_hash}
+    due_on = _choose_deadline(meeting, subject)
     if former is None:
-        approval = Approval(meeting=meeting, subject=subject, **values)
+        approval = Approval(meeting=meeting, subject=subject, due_on=due_on, **values)
         requests.ask(kind=kind, campaign=meeting, requests=[approval], user=user)
     else:
         is_repeated = former.person == person and not (former.answered_at or former.withdrawn_on)
         if is_repeated and former.sent_on == today() and former.content_hash == content_hash:
             return former
         if not is_repeated:
-            values |= {"asked_on": today(), "due_on": None, "approved_at": None, "comment": "", "name": ""}
+            values |= {"asked_on": today(), "approved_at": None, "comment": "", "name": ""}
+        elif former.due_on and former.due_on > today():
+            due_on = former.due_on
         meeting.approvals.filter(pk=former.pk).update(**values)
-        requests.ask_again(kind=kind, campaign=meeting, requests=[former], user=user)
+        requests.ask_again(kind=kind, campaign=meeting, requests=[former], due_on=due_on, user=user)
     log_meeting_action(meeting, f"governance.request_{subject}_approval", user)
     return meeting.approvals.get(subject=subject)
+
+
+def _choose_deadline(meeting: Meeting, subject: str) -> date:
+    """An agenda is needed by the last day to convene or, once that has come, by the day of the meeting."""
+    if subject != Subject.AGENDA:
+        return choose_deadline(date.max)
+    last_day = get_convocation_deadline(meeting.day, meeting.rule_set.notice_days)
+    return choose_deadline(last_day if last_day > today() else meeting.day)
 
 
 @transaction.atomic

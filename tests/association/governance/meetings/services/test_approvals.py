@@ -66,6 +66,16 @@ def ask_president(meeting, **options):
     return effects
 
 
+@pytest.mark.parametrize(("days_to_convene", "due_in"), [(30, 7), (5, 4)])
+def test_agenda_is_due_in_a_week_or_before_the_last_day_to_convene(draft, days_to_convene, due_in):
+    days = draft.rule_set.notice_days + days_to_convene
+    update(draft, starts_at=noon_in_days(days), ends_at=noon_in_days(days + 1))
+    ask_president(draft)
+    approval = draft.approvals.get()
+    assert approval.due_on == days_from_today(due_in)
+    assert approval.next_email_on == days_from_today(due_in - 1)
+
+
 def make_staff_secretary(meeting):
     update(meeting, secretary="Odile Marty")
     update(meeting, minutes_hash=minutes.get_minutes_hash(reload(meeting)))
