@@ -4,6 +4,7 @@ from collections.abc import Collection
 
 from django.urls import reverse
 
+from association.correspondence.requests.duplicates import keep_fuller_requests
 from association.finance.successors import get_mergers
 from association.membership import merged_memberships
 from association.membership.joining.services.applications import APPLICATION_SOURCE
@@ -134,29 +135,6 @@ def plan_proposals_merge(sides: MergeSides) -> list:
     return move_all_rows(sides)
 
 
-def plan_confirmations_merge(sides: MergeSides) -> list:
-    """Move the yearly confirmations, keeping one per campaign.
-
-    If only one of two is answered, it is kept. Otherwise that of the surviving organisation is.
-    """
-    survivor_by_campaign = {row.campaign_id: row for row in sides.survivor_rows}
-    drops = []
-    moved = []
-    for row in sides.absorbed_rows:
-        duplicate = survivor_by_campaign.get(row.campaign_id)
-        if duplicate and (duplicate.answered_at or not row.answered_at):
-            drops.append(DropStep(row, into=duplicate))
-            continue
-        moved.append(row)
-        if duplicate:
-            drops.append(DropStep(duplicate, into=row))
-    collisions = [
-        ConflictNotice(f"« {drop.row} » est en double : une seule est conservée.") for drop in drops
-    ]
-    moves = [MoveStep(moved)] if moved else []
-    return [*drops, *moves, *collisions]
-
-
 def plan_contacts_merge(sides: MergeSides) -> list:
     """Append the absorbed organisation's contacts to those of the surviving one, dropping duplicates."""
 
@@ -271,7 +249,7 @@ MERGE_RELATIONS = (
     MergeRelation(
         "membership.Confirmation",
         "organisation",
-        plan_confirmations_merge,
+        keep_fuller_requests,
         related=("organisation", "campaign"),
         singular="confirmation annuelle",
         plural="confirmations annuelles",
