@@ -12,9 +12,11 @@ from association.membership.joining.services.campaigns import check_not_supersed
 from association.membership.models import Membership, Signature, SignatureCampaign, SigningLink
 from association.organisations.models import Organisation
 from association.people.models import Person, User
+from association.people.organisation_links import send_copies
 from association.people.recipients import Recipient
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
 from cms.requests.kinds import Action, RequestKind, register
 
 #: How long a campaign's links stay valid after its deadline, since a late signature still counts.
@@ -34,6 +36,7 @@ class SignatureRequest(RequestKind[SigningLink]):
     view_permission = "membership.view_signaturecampaign"
     change_permission = "membership.change_signaturecampaign"
     related = ("membership__organisation", "campaign__text")
+    prefetched = ("membership__organisation__contacts",)
     schedule = (timedelta(weeks=-1), timedelta(weeks=1))
     actions = frozenset(Action) - {Action.CHANGE_RECIPIENT}
     link_class = signing.SignatureLink
@@ -79,6 +82,23 @@ class SignatureRequest(RequestKind[SigningLink]):
 
     def send_email(self, request: SigningLink, recipient: Any) -> None:
         signing.email_link(request, recipient)
+
+    def send_reminder_copies(self, request: SigningLink, recipient: Any, reminder: Message) -> None:
+        """Tell the correspondents of this request alone, and without its link."""
+        send_copies(
+            reminder,
+            organisation=self.get_subject(request),
+            template="association/membership/joining/emails/resignature.html",
+            context={
+                "campaign": request.campaign,
+                "membership": request.membership,
+                "name": recipient.name,
+                "token": "",
+                "is_reminder": True,
+            },
+            addressee=recipient.name,
+            key=f"{reminder.message_id}:{request.pk}",
+        )
 
     def save_answer(self, request: SigningLink, values: Mapping[str, Any], user: User | None) -> None:
         raise BusinessRuleError("Une signature sur papier se saisit avec « Enregistrer une signature ».")

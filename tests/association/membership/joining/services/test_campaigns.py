@@ -1,21 +1,26 @@
 """Tests of the campaigns that ask members to sign a new version of a text."""
 
 from datetime import timedelta
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 
 from association.membership.joining.services import campaigns
 from association.membership.joining.services.signing import SignatureLink
 from association.membership.models import SigningLink
 from association.membership.services.memberships import sign_text
 from association.merging.services.merging import merge
+from association.merging.services.undoing import undo
 from association.organisations.models import Organisation
 from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
 from cms.requests import services
 from cms.requests.kinds import get_kind
+from cms.requests.sending import send_due_emails
 from tests import factories
 from tests.association.finance.rows import ago
-from tests.association.membership.rows import create_membership, reload
+from tests.association.membership.rows import create_contact, create_membership, reload
 from tests.clock import advance_clock
 from tests.effects import record_effects
 from tests.shared_fixtures import shared_fixture
@@ -86,6 +91,16 @@ def test_signature_on_paper_is_the_answer_and_a_telephone_call_is_not(campaign, 
     assert reload(link).answered_on == ago(0)
 
 
+def test_correspondent_gets_a_copy_of_a_reminder_without_its_link(campaign, alpha, link):
+    create_contact(alpha.organisation, role="correspondent", email="lea@ch.invalid")
+    advance_clock(timedelta(days=8))
+    with record_effects() as effects:
+        send_due_emails()
+    assert effects.emails == [("membership.copy", "lea@ch.invalid"), ("requests.reminder", ALPHA)]
+    copy = Message.objects.get(kind="membership.copy")
+    assert "Rappel" in copy.subject and "/adherer/signer/" not in copy.text + copy.html
+
+
 def test_link_works_for_sixty_days_after_the_deadline_and_again_if_that_moves(campaign, link):
     token = SignatureLink(link).token
     advance_clock(timedelta(days=61))
@@ -118,3 +133,16 @@ def test_merged_members_keep_one_request(campaign, alpha, link):
     keys = {"survivor_id": alpha.organisation_id, "absorbed_id": twin.organisation_id}
     merge(model=Organisation, user=factories.UserFactory(), **keys)
     assert campaign.links.count() == 1
+
+
+def test_merge_that_moved_a_link_can_be_undone_after_the_upgrade_has_deleted_it(link):
+    survivor, absorbed = factories.create_person(), factories.create_person()
+    rows = SigningLink.objects.filter(pk=link.pk)
+    rows.update(person=absorbed)
+    done = merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    migration = import_module(
+        "association.membership.migrations.0015_confirmations_and_signatures_are_requests"
+    )
+    migration.forget_links(apps, [link.pk])
+    rows.delete()
+    assert undo(merge=done, user=factories.UserFactory()) == absorbed
