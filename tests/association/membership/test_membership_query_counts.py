@@ -10,7 +10,6 @@ from association.membership.confirmations.services import confirmations
 from association.membership.dues.services import dues
 from association.membership.joining.services import campaigns
 from association.membership.models import Application, Confirmation, Due, SignatureCampaign
-from cms.requests.kinds import get_kinds
 from tests import factories
 from tests.association.finance.factories import set_finance_settings
 from tests.association.membership.dues_factories import YEAR, create_rate
@@ -81,10 +80,8 @@ def test_membership_pages_stay_within_query_budget(backoffice_client, members):
     opens(
         confirmation_campaign.get_backoffice_url(),
         reverse("requests:remind", args=["confirmation", confirmation_campaign.pk]),
+        reverse("confirm_organisation", args=[token]),
     )
-    # The page asks each kind of request what its reader owes.
-    page_queries = count_page_queries(backoffice_client, reverse("confirm_organisation", args=[token]))
-    assert page_queries <= MAX_QUERIES + len(get_kinds())
 
     text = factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=today())
     campaign = SignatureCampaign.objects.create(text=text, due_on=deadline)
