@@ -90,6 +90,7 @@ class ReviewRequest(PersonRequestKind[GuidelineReview]):
     campaign_model = GuidelineLifecycle
     view_permission = "knowledge.view_guidelinelifecycle"
     change_permission = "knowledge.submit_guidelinelifecycle"
+    is_confidential = True
     link_class = ReviewLink
     form_class = ReviewAnswerForm
     button_label = "Lire et donner mon avis"

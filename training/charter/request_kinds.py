@@ -5,9 +5,7 @@ from datetime import timedelta
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from association.correspondence.requests.kinds import PersonRequestKind
-from association.people.models import Person
 from association.people.models.interests import hash_declarant_email
-from association.people.services.email_verification import get_all_verified_addresses
 from cms.core.dated import today
 from cms.links.tokens import MAX_REQUEST_DURATION
 from cms.requests.kinds import Action, Recipient, RequestLink, register
@@ -74,6 +72,7 @@ class InterestsRequest(PersonRequestKind[ProgrammeInterest]):
     schedule = (timedelta(0),)
     actions = frozenset({Action.MOVE_DEADLINE})
     is_signature = True
+    is_confidential = True  # Its link shows the earlier declaration: see `readable_by_declarant()`.
     link_class = InterestsLink
     button_label = "Remplir ma déclaration"
     mail_kind = "charter.interests"
@@ -98,14 +97,6 @@ class InterestsRequest(PersonRequestKind[ProgrammeInterest]):
         is_unsigned = Q(charter__state__in=CharterState.unsigned_states())
         is_self_declared = Q(charter__is_self_declared=True, charter__state=CharterState.PUBLISHED)
         return (is_unsigned | is_self_declared) & Q(due_on__gte=today() - LATE_PERIOD)
-
-    def filter_by_reader(self, requests: QuerySet, reader: Person | str) -> QuerySet:
-        """Give the link only to an account that may read what it shows: see `readable_by_declarant()`."""
-        theirs = super().filter_by_reader(requests, reader)
-        if not (isinstance(reader, Person) and reader.user and theirs.exists()):
-            return requests.none()
-        addresses = () if reader.user.address_given_at else get_all_verified_addresses(reader.user)
-        return theirs if reader.preferred_email in addresses else requests.none()
 
     def get_title(self, request: ProgrammeInterest) -> str:
         return f"Vos liens d’intérêts pour « {request.charter.course.title} »"

@@ -8,6 +8,7 @@ from django.db.models import Q, QuerySet
 from association.organisations.models import Organisation
 from association.people.models import Person
 from association.people.recipients import Recipient, find_organisation_recipients
+from association.people.services.email_verification import get_all_verified_addresses
 from cms.requests.kinds import Action, RequestKind
 from cms.requests.models import Request
 
@@ -74,11 +75,29 @@ class MemberRequestKind[Row: Request](RequestKind[Row]):
 
 
 class PersonRequestKind[Row: Request](MemberRequestKind[Row]):
-    """A request that only its `person` can answer, so it goes to no other address."""
+    """A request that only its `person` can answer, so it goes to no other address.
+
+    Attributes:
+        is_confidential: Whether Mon espace keeps its link from an account that could not read its e-mail.
+    """
 
     subject_fields: tuple[str, ...] = ("person",)
     name_lookups: tuple[str, ...] = ("person__search_text",)
     actions: Set[Action] = frozenset(Action) - {Action.CHANGE_RECIPIENT}
+    is_confidential = False
+
+    def get_respondents(self, requests: Sequence[Row]) -> Mapping[int, Sequence[Recipient]]:
+        if self.is_confidential:
+            requests = [request for request in requests if _has_verified_address(self.get_subject(request))]
+        return self.get_recipients(requests)
+
+
+def _has_verified_address(person: Person) -> bool:
+    """Return whether a person's account has itself verified the address at which they are written to."""
+    account = person.user
+    if account is None or account.address_given_at:
+        return False
+    return person.preferred_email in get_all_verified_addresses(account)
 
 
 class OrganisationRequestKind[Row: Request](MemberRequestKind[Row]):
