@@ -112,3 +112,8 @@ class SignatureRequest(RequestKind[SigningLink]):
             check_not_superseded(campaign.text)
             if campaign.text.campaigns.filter(closed_on=None).exists():
                 raise BusinessRuleError("Une campagne est déjà en cours pour cette version.")
+
+    def after_action(self, action: Action, record: Any, user: User | None) -> None:
+        """With a new deadline, ask the representatives who came after the last e-mail."""
+        if action == Action.MOVE_DEADLINE:
+            self.get_rows(record).filter(sent_at=None, answered_at=None).update(next_email_on=today())

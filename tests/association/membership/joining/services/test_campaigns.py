@@ -101,6 +101,14 @@ def test_correspondent_gets_a_copy_of_a_reminder_without_its_link(campaign, alph
     assert "Rappel" in copy.subject and "/adherer/signer/" not in copy.text + copy.html
 
 
+def test_new_deadline_reaches_a_successor_who_came_after_the_last_reminder(campaign, alpha, link):
+    SigningLink.objects.filter(pk=link.pk).update(sent_at=None, next_email_on=None)
+    services.move_deadline(kind=get_kind(SigningLink), campaign=campaign, due_on=ago(-30))
+    with record_effects() as effects:
+        send_due_emails()
+    assert effects.emails == [(KIND, ALPHA)]
+
+
 def test_link_works_for_sixty_days_after_the_deadline_and_again_if_that_moves(campaign, link):
     token = SignatureLink(link).token
     advance_clock(timedelta(days=61))
