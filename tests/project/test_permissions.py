@@ -79,7 +79,6 @@ NOT_THERE = {
     "/espace/rcp/nouvelle/": "wants a facility one keeps the boards of",
     "/lettre/avis/": "no relay is set up here",
     "/presence/code/<str:code>/": "wants the telephone of whoever runs the session",
-    "/votre-reponse/<str:token>/": "wants a kind of request that a network has added",
 }
 #: URLs under /admin/ that are open to anyone: sign-in, icons, translations and the catch-all.
 OPEN_IN_ADMIN = ("/admin/login/", "/admin/logout/", "/admin/sprite/", "/admin/jsi18n/", "/admin/.*/")
