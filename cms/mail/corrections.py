@@ -8,6 +8,8 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import TYPE_CHECKING, Any
 
+from django.contrib.auth import get_user_model
+from django.db.models import Model
 from django.db.models.signals import post_save
 from django.dispatch import receiver
 
@@ -37,13 +39,14 @@ def _note_message(instance: Message, created: bool, **kwargs: object) -> None:
 
 
 def correct_messages(
-    message_ids: Collection[int], *, told: Collection[str], user: User | None, follows_recipient: bool = True
+    message_ids: Collection[int], *, told: Collection[str], user: User | None, separated: Model | None = None
 ) -> None:
     """Cancel those of the e-mails that have not left, and send one correction to each reader of the others.
 
     Args:
         told: The addresses that need no correction, because the undo has just written to them.
-        follows_recipient: Write to a person's present address, rather than to the one of the e-mail.
+        separated: The record that an undone merge gives back. The two may be two people, so each mailbox
+            that is still on either record gets the correction of what it was sent.
     """
     messages = Message.objects.filter(pk__in=message_ids).exclude(state__in=[State.CANCELLED, State.REJECTED])
     outcome = apply_to_each(messages.order_by("pk"), lambda message: cancel(message=message, user=user))
@@ -52,7 +55,9 @@ def correct_messages(
     by_reader = defaultdict(list)
     for message, _ in outcome.refused:
         recipient, address = _get_reader(message)
-        by_reader[recipient, address if follows_recipient else message.address].append(message)
+        if separated and message.address in [*_get_addresses(recipient), *_get_addresses(separated)]:
+            address = message.address
+        by_reader[recipient, address].append(message)
     for (recipient, address), sent in by_reader.items():
         if address and address not in told:
             queue_email(
@@ -69,4 +74,12 @@ def _get_reader(message: Message) -> tuple[Any, str]:
     if message.recipient_type is None:
         return None, message.address
     recipient = message.recipient_type.get_all_objects_for_this_type(pk=message.recipient_id).first()
+    if isinstance(recipient, get_user_model()):
+        person = getattr(recipient, "person", None)
+        return recipient, person.preferred_email if person else recipient.email
     return recipient, getattr(recipient, "preferred_email", message.address)
+
+
+def _get_addresses(record: Any) -> list[str]:
+    """Return the addresses of a person, or none for another record."""
+    return record.get_emails() if hasattr(record, "get_emails") else []

@@ -136,9 +136,8 @@ def undo(*, merge: Merge, user: User) -> Model:
     with collect_messages() as notices:
         mergeable.after_undo(survivor, absorbed, snapshot, merge.merged_at)
         _undo_services(journal["services"], merge, user)
-    # The two records may be two people, so each mailbox gets the correction of what it was sent.
     told = {notice.address for notice in notices}
-    correct_messages(journal["message_ids"], told=told, user=user, follows_recipient=False)
+    correct_messages(journal["message_ids"], told=told, user=user, separated=absorbed)
     return absorbed
 
 

@@ -10,9 +10,17 @@ from association.merging.models import Merge
 from association.merging.services import undoing
 from association.merging.services.undoing import UndoBlockedError, get_undo_blockers, preview_undo, undo
 from association.organisations.models import Organisation
+from association.people.addresses.doors import change_address
 from association.people.models import Affiliation, Person, PublicProfile
+from association.people.services.emails import (
+    add_email,
+    remove_email,
+    send_account_notice,
+    set_preferred_email,
+)
 from cms.core import audit
 from cms.core.models import AuditEntry
+from cms.mail.models import Message, State
 from tests.association.merging.services.helpers import absorb, get_pairs, store_merge, store_pair
 from tests.association.people.services.helpers import add_address, get_addresses, reload
 from tests.association.privacy.services.factories import create_row
@@ -172,6 +180,24 @@ def test_mailbox_that_was_told_of_the_merge_gets_a_correction(survivor):
         undo(merge=merge, user=None)
 
     assert effects.emails == [("outbox.correction", "eva@clinique.invalid")]
+
+
+@pytest.mark.parametrize("is_replaced", [False, True])
+def test_correction_avoids_a_mailbox_lost_since_the_merge(survivor, is_replaced):
+    send_account_notice(survivor, "eva@chu.invalid", "association/people/emails/links_joined.html")
+    merge = absorb(survivor, create_person(email="eva@clinique.invalid"))
+    Message.objects.update(state=State.ACCEPTED)
+    if is_replaced:
+        change_address(person=survivor, former="eva@chu.invalid", address="eva@ch.invalid", user=None)
+    else:
+        set_preferred_email(email=add_email(person=survivor, address="eva@ch.invalid"))
+        remove_email(email=survivor.emails.get(address="eva@chu.invalid"))
+
+    with record_effects() as effects:
+        undo(merge=merge, user=None)
+
+    corrected = {address for kind, address in effects.emails if kind == "outbox.correction"}
+    assert corrected == {"eva@ch.invalid", "eva@clinique.invalid"}
 
 
 def test_journal_that_lists_no_service_and_no_email_is_undone(survivor, absorbed):
