@@ -15,7 +15,7 @@ from association.people.addresses import sign_in
 from association.people.models import Person, PersonEmail, User
 from association.people.personal_calendar.services import revoke_calendar_links
 from association.people.services import staff
-from association.people.services.emails import preferred_address_changed, send_account_notice
+from association.people.services.emails import send_account_notice
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import MAX_REQUEST_DURATION, revoke_unbound_links
@@ -96,8 +96,7 @@ def replace_address(*, person: Person, former: str, address: str, user: User | N
     check_can_replace(person=person, former=former, address=address, user=user)
     lost = person.emails.filter(address=former).first()
     is_lost = lost is not None or sign_in.opens_account(person.user, former)
-    former_preferred = person.preferred_email
-    is_preferred = lost is None or former == former_preferred
+    is_preferred = lost is None or former == person.preferred_email
     if is_lost:
         cut_off_mailbox(person, former, user)
     is_told = must_tell_new_address(person, former, address)
@@ -105,10 +104,6 @@ def replace_address(*, person: Person, former: str, address: str, user: User | N
     email = _write_to_record(person, address, lost, is_preferred=is_preferred, user=user)
     if person.user and signs_in:
         _write_to_account(person.user, email, former)
-    if is_preferred and former_preferred:
-        preferred_address_changed.send(
-            Person, person=Person.objects.get(pk=person.pk), former=former_preferred
-        )
     changes = {"emails": [former if is_lost else None, address]}
     audit.record(person, "people.replace_email", user=user, changes=changes)
     if is_lost:

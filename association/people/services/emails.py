@@ -11,7 +11,6 @@ from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
 from django.db import transaction
 from django.db.models import Exists, F, OuterRef, QuerySet
-from django.dispatch import Signal
 from django.utils import timezone
 
 from association.people.models import Person, PersonEmail, User
@@ -20,9 +19,6 @@ from cms.core.cleaners import canonical_email
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message, State
 from cms.mail.services import queue_email
-
-#: Sent when the e-mails of `person` stop going to the address `former`. They may then have no address.
-preferred_address_changed = Signal()
 
 
 @transaction.atomic
@@ -145,7 +141,6 @@ def notify_former_address(person: Person, former_address: str | None) -> None:
     """
     person = Person.objects.get(pk=person.pk)
     if former_address and former_address != person.preferred_email:
-        preferred_address_changed.send(Person, person=person, former=former_address)
         queue_email(
             kind="people.address_changed",
             to=former_address,

@@ -1,12 +1,12 @@
-"""The mailboxes that refuse invitations."""
+"""The mailboxes and the people that refuse invitations."""
 
 from django.db import models
 
 
 class InvitationRefusal(models.Model):
-    """A mailbox that wants no more invitations, whoever reads it. It says nothing of newsletters.
+    """A mailbox, whoever reads it, or a person who wants no more invitations. It says nothing of newsletters.
 
-    It holds only a keyed hash of the address, so it can outlive the erasure of a person.
+    It holds only a keyed hash, of the address or of the person's primary key, so it can outlive an erasure.
     """
 
     address_hash = models.CharField("empreinte de l’adresse", max_length=24, unique=True, editable=False)

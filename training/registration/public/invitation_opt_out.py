@@ -27,16 +27,15 @@ class InvitationOptOutView(PersonalLinkMixin, TemplateView):
         return cast(str, self.personal_link.recipient)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        has_refused = bool(invitation_refusals.find_refusing([self.address]))
+        has_refused = invitation_refusals.has_refused(self.address)
         return super().get_context_data(**kwargs) | {"has_refused": has_refused}
 
     def post(self, request: HttpRequest, token: str) -> HttpResponse:
         accepts = "accepts" in request.POST
-        for address in self.personal_link.get_mailboxes():
-            if accepts:
-                invitation_refusals.accept_invitations(address=address)
-            else:
-                invitation_refusals.refuse_invitations(address=address)
+        if accepts:
+            invitation_refusals.accept_invitations(address=self.address)
+        else:
+            invitation_refusals.refuse_invitations(address=self.address)
         return self.render_to_response(self.get_context_data(accepts=accepts))
 
 

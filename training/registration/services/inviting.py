@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 from html import escape
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 from uuid import uuid4
 
 from django.conf import settings
@@ -68,14 +68,6 @@ class OptOutLink(PersonalLink[CourseSession]):
     def get_allowed_recipients(self) -> set[str]:
         messages = _get_messages(self.target).filter(kind__in=[INVITATION_KIND, NOTICE_KIND])
         return set(messages.values_list("address", flat=True))
-
-    def get_mailboxes(self) -> set[str]:
-        """Return the mailbox of the link, and the present one of the person who was invited there."""
-        address = cast(str, self.recipient)
-        person_type = ContentType.objects.get_for_model(Person)
-        messages = _get_messages(self.target).filter(address=address, recipient_type=person_type)
-        people = Person.objects.filter(pk__in=messages.values("recipient_id")).prefetch_related("emails")
-        return {address, *(person.preferred_email for person in people if person.preferred_email)}
 
 
 def _get_messages(session: CourseSession) -> QuerySet[Message]:
@@ -181,7 +173,12 @@ def _find_opted_out(addressees: Sequence[Addressee]) -> set[Addressee]:
             for addressee in remaining
             if addressee.address not in closed and _get_record(addressee) != firsts[addressee.address]
         ]
-    return {addressee for addressee in addressees if addressee.address in closed}
+    people = invitation_refusals.find_refusing_people(
+        addressee.person for addressee in addressees if addressee.person
+    )
+    return {
+        addressee for addressee in addressees if addressee.address in closed or addressee.person in people
+    }
 
 
 def _get_invitation_days(

@@ -1,14 +1,19 @@
 """Who is invited to a session, what they read, and what they hear when it changes."""
 
 from datetime import timedelta
+from importlib import import_module
 
 import pytest
+from django.apps import apps
+from django.contrib.auth.models import AnonymousUser
 from django.utils import timezone
 
 from association.correspondence.audiences import Addressee
+from association.life_events.models import LifeEvent
+from association.life_events.undoing import cancel_event
 from association.people.addresses.doors import change_address
 from association.people.models import Person
-from association.people.services.emails import add_email, set_preferred_email
+from association.people.services.emails import add_email, remove_email, set_preferred_email
 from cms.core.dated import today
 from cms.core.french import french_date
 from cms.mail.models import Message
@@ -16,6 +21,7 @@ from cms.mail.opt_outs import get_opted_out
 from cms.ops.backup.replaced_data import Former
 from newsletter.audiences.services.preferences import get_subscriber_preferences, record_preference
 from newsletter.audiences.services.suppression_list import suppress
+from tests.association.merging.services.helpers import absorb
 from tests.clock import advance_clock
 from tests.effects import record_effects
 from tests.factories import OrganisationFactory
@@ -24,6 +30,7 @@ from tests.training.registration.helpers import InlineTask
 from tests.training.rows import create_nurse, create_seat, refused, reload, update
 from training.catalogue.services import cancel_session, update_session_dates
 from training.registration import carry_over
+from training.registration.public.invitation_opt_out import InvitationOptOutView
 from training.registration.services import changes, invitation_refusals, inviting
 
 
@@ -193,8 +200,73 @@ def test_refusal_follows_a_new_address_unless_the_mailbox_is_shared(event, staff
         set_preferred_email(email=add_email(person=person, address="aubry@ch.invalid"))
 
     assert (find_obstacles(event, reload(person)) == [inviting.OPTED_OUT]) != is_shared
-    mailboxes = inviting.OptOutLink(event, "aubry@chu.invalid").get_mailboxes()
-    assert mailboxes == {"aubry@chu.invalid", "aubry@ch.invalid"}
+
+
+def test_refusal_outlasts_a_time_without_any_address(event):
+    person = create_nurse("Aubry")
+    invitation_refusals.refuse_invitations(address="aubry@chu.invalid")
+    remove_email(email=person.emails.get())
+    add_email(person=person, address="aubry@ch.invalid")
+    assert find_obstacles(event, reload(person)) == [inviting.OPTED_OUT]
+
+
+def test_undone_change_of_address_leaves_no_refusal_on_the_other_mailbox(event):
+    person = create_nurse("Aubry")
+    invitation_refusals.refuse_invitations(address="aubry@chu.invalid")
+    change_address(person=person, former="aubry@chu.invalid", address="blanc@chu.invalid", user=None)
+    cancel_event(event=LifeEvent.objects.get(), user=None)
+    assert find_obstacles(event, reload(person), create_nurse("Blanc")) == [inviting.OPTED_OUT, ""]
+
+
+@pytest.mark.parametrize("has_refused", [False, True])
+def test_link_of_a_lost_mailbox_does_not_choose_for_the_person(event, lesson, staff, rf, has_refused):
+    person = create_nurse("Aubry")
+    invite(event, person, staff)
+    token = inviting.OptOutLink(event, "aubry@chu.invalid").token
+    if has_refused:
+        invitation_refusals.refuse_invitations(address="aubry@chu.invalid")
+    change_address(person=person, former="aubry@chu.invalid", address="aubry@ch.invalid", user=None)
+
+    request = rf.post("/", {"accepts": ""} if has_refused else {})
+    request.user = AnonymousUser()
+    assert InvitationOptOutView.as_view()(request, token=token).status_code == 200
+
+    assert (find_obstacles(lesson, reload(person)) == [inviting.OPTED_OUT]) == has_refused
+
+
+def test_former_address_still_on_the_record_withdraws_a_refusal_but_makes_none(event):
+    person = create_nurse("Aubry")
+    invitation_refusals.refuse_invitations(address="aubry@chu.invalid")
+    set_preferred_email(email=add_email(person=person, address="aubry@ch.invalid"))
+    assert invitation_refusals.has_refused("aubry@ch.invalid")
+    invitation_refusals.accept_invitations(address="aubry@chu.invalid")
+    invitation_refusals.refuse_invitations(address="aubry@chu.invalid")
+    assert find_obstacles(event, reload(person)) == [""]
+
+
+def test_refusal_follows_a_merge_and_can_then_be_withdrawn(event):
+    survivor = create_nurse("Aubry")
+    duplicate = create_nurse("Blanc")
+    invitation_refusals.refuse_invitations(address="blanc@chu.invalid")
+    absorb(survivor, duplicate)
+    assert find_obstacles(event, reload(survivor)) == [inviting.OPTED_OUT]
+    invitation_refusals.accept_invitations(address="blanc@chu.invalid")
+    assert find_obstacles(event, reload(survivor)) == [""]
+
+
+def test_upgrade_gives_the_refusal_of_a_mailbox_to_its_only_reader(db):
+    addresses = ["aubry@chu.invalid", "blanc@chu.invalid"]
+    for address in addresses:
+        invitation_refusals.refuse_invitations(address=address)
+    people = [create_nurse(name) for name in ("Aubry", "Blanc", "Colin")]
+    add_email(person=people[2], address="blanc@chu.invalid")
+
+    import_module("training.registration.migrations.0016_refusals_of_people").add_refusals_of_people(
+        apps, None
+    )
+
+    assert invitation_refusals.find_refusing_people(people) == {people[0]}
+    assert invitation_refusals.find_refusing(addresses) == set(addresses)
 
 
 def test_contact_without_a_record_can_refuse_too_and_a_restore_keeps_it(event):
