@@ -1,10 +1,11 @@
 """The back-office screens of questionnaires: their list, their editor, their preview and their results."""
 
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, cast
 
 from django import forms
-from django.db.models import QuerySet
+from django.db import transaction
+from django.db.models import QuerySet, prefetch_related_objects
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -14,26 +15,28 @@ from wagtail.admin import messages
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, ObjectList
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.widgets.button import Button
 
+from association.people.models import User
 from association.questionnaires import services
-from association.questionnaires.models import Questionnaire, Response
+from association.questionnaires.models import CHOICE_SEPARATOR, TEXT_TYPES, Questionnaire, Response
 from association.questionnaires.results import QuestionResult, build_export, get_results
 from cms.backoffice.display import AbsoluteDateColumn, Tone, link_to_record, status_tag
 from cms.backoffice.transitions import TransitionView
-from cms.backoffice.views.base import PermissionCheckedMixin, ViewSetMixin
+from cms.backoffice.views.base import AuthenticatedRequest, PermissionCheckedMixin, ViewSetMixin
 from cms.backoffice.views.editing import RecordEditView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.errors import get_refusal
-from cms.core.french import format_count, french_date
+from cms.core.french import format_count, format_list, french_date
 from cms.documents.exports import spreadsheet_response
 from cms.requests.backoffice.section import RequestsSection
 from cms.requests.kinds import get_kind
+from cms.requests.rules import MIN_PAUSE
 from cms.site.pages.models.form import CONDITION_PANEL
 from cms.site.pages.public_forms.conditions import check_conditions, get_conditions
+from cms.site.pages.templatetags.typography import typographic
 
 MAX_QUESTIONS = 50
 MAX_SHOWN_RECIPIENTS = 200
@@ -50,9 +53,9 @@ def format_state(questionnaire: Questionnaire) -> str:
 def list_pending_addresses(questionnaire: Questionnaire) -> list[tuple[Any, str]]:
     """Return each record that sending would ask, and its address. Those that have none come first."""
     field = questionnaire.subject_field
-    records = services.get_new_recipients(questionnaire, questionnaire.pending_keys)
+    records = list(services.get_new_recipients(questionnaire, questionnaire.pending_keys))
     if field == "person":
-        records = records.prefetch_related("emails")
+        prefetch_related_objects(records, "emails")
     unsaved = [Response(pk=record.pk, **{field: record}) for record in records]
     recipients = get_kind(Response).get_recipients(unsaved)
     addresses = {key: mailboxes[0].address for key, mailboxes in recipients.items()}
@@ -64,17 +67,22 @@ class QuestionnaireForm(WagtailAdminModelForm):
     class Media:
         css = {"all": ["association/questionnaires/questionnaires.css"]}
 
-    def clean(self) -> dict[str, Any]:
+    def clean(self) -> dict[str, Any] | None:
         if refusal := get_refusal(services.check_is_draft, self.instance):
             raise forms.ValidationError(refusal)
-        check_conditions(self.formsets["questions"])
+        rows = self.formsets["questions"]
+        check_conditions(rows)
+        if rows.has_changed():
+            # A deletion shifts the ranks, which name the questions, and only the rows that changed are saved.
+            for row in rows.initial_forms:
+                row.changed_data.append("ORDER")
         return super().clean()
 
 
 class QuestionnaireEditView(RecordEditView):
     """The editor of a draft. If it was sent meanwhile, the form refuses, and shows what was typed."""
 
-    submit_button_label = "Enregistrer le brouillon"
+    submit_button_label = "Enregistrer le brouillon"  # type: ignore[assignment]
 
     def get_queryset(self) -> QuerySet[Questionnaire]:
         return Questionnaire.objects.visible_to(self.request.user)
@@ -92,7 +100,7 @@ class SendView(TransitionView):
     label = "Envoyer"
     icon = "mail"
     is_primary = True
-    guard = services.check_has_pending_recipients
+    guard = staticmethod(services.check_has_pending_recipients)
     service = staticmethod(services.send_questionnaire)
     service_argument = "questionnaire"
     success_message = "l’envoi commence."
@@ -103,8 +111,10 @@ class SendView(TransitionView):
         sentences = [
             f"Un lien personnel est envoyé à {format_count(len(addresses) - missing, 'destinataire')}, pour "
             f"répondre jusqu’au {french_date(self.object.due_on)} inclus.",
-            "Sans réponse, un rappel part quatre jours avant cette date, puis la veille.",
         ]
+        days = (self.object.due_on + offset for offset in get_kind(Response).schedule)
+        if reminders := [f"le {french_date(day, 'j F')}" for day in days if day >= today() + MIN_PAUSE]:
+            sentences.append(f"Sans réponse, un rappel part {format_list(reminders)}.")
         if missing:
             sentences.append(
                 f"Sans adresse e-mail : {format_count(missing, 'destinataire')}. Vous pourrez indiquer une "
@@ -117,15 +127,69 @@ class SendView(TransitionView):
 
 class ClearRecipientsView(TransitionView):
     slug = "retirer-les-destinataires"
-    label = "Retirer les destinataires choisis"
+    label = "Retirer des destinataires choisis"
     icon = "cross"
-    guard = services.check_has_pending_recipients
+    guard = staticmethod(services.check_has_pending_recipients)
     service = staticmethod(services.clear_recipients)
     service_argument = "questionnaire"
     consequences = [
-        "Ceux à qui le questionnaire n’a pas encore été envoyé sont retirés.",
-        "Pour en choisir d’autres, filtrez la même liste, puis cliquez sur « Poser des questions ».",
+        "Pour en choisir d’autres, filtrez la même liste, puis cliquez sur « Poser des questions »."
     ]
+
+    def get_form(self, form_class: type[forms.BaseForm] | None = None) -> forms.BaseForm:
+        form = forms.Form(**self.get_form_kwargs())
+        records = services.get_new_recipients(self.object, self.object.pending_keys)
+        form.fields["keys"] = forms.TypedMultipleChoiceField(
+            label="Destinataires à retirer",
+            help_text="Si vous n’en cochez aucun, tous sont retirés.",
+            required=False,
+            choices=[(record.pk, str(record)) for record in records],
+            coerce=int,
+            widget=forms.CheckboxSelectMultiple,
+        )
+        return form
+
+
+class EraseAnswersView(TransitionView):
+    slug = "effacer-une-reponse"
+    label = "Effacer une réponse ou un texte"
+    icon = "bin"
+    button_label = "Effacer"
+    is_destructive = True
+    guard = staticmethod(services.check_is_sent)
+    success_message = "ce que vous avez coché est effacé."
+    consequences = [
+        "Un texte qui parle d’un patient est effacé définitivement. Les autres réponses restent.",
+        "Une réponse entière, notée par erreur, est effacée définitivement : elle est de nouveau attendue.",
+    ]
+
+    def get_form(self, form_class: type[forms.BaseForm] | None = None) -> forms.BaseForm:
+        questions = self.object.questions.filter(field_type__in=TEXT_TYPES)
+        kind = get_kind(Response)
+        choices = []
+        for response in kind.get_requests(self.object).exclude(answered_at=None).order_by(*kind.name_lookups):
+            choices.append((f"{response.pk}:", f"{response} : toute la réponse"))
+            choices += [
+                (f"{response.pk}:{question.name}", f"{response} : « {text} »")
+                for question in questions
+                if (text := response.read(question))
+            ]
+        form = forms.Form(**self.get_form_kwargs())
+        form.fields["parts"] = forms.MultipleChoiceField(
+            label="À effacer",
+            help_text="" if choices else "Personne n’a encore répondu.",
+            choices=choices,
+            widget=forms.CheckboxSelectMultiple,
+        )
+        return form
+
+    @transaction.atomic
+    def perform(self, data: dict[str, Any]) -> Questionnaire:
+        for part in data["parts"]:
+            key, name = part.split(":")
+            response = get_object_or_404(self.object.responses, pk=key)
+            services.erase_answer(response=response, question_name=name, user=self.request.user)
+        return self.object
 
 
 class DeleteDraftView(TransitionView):
@@ -133,7 +197,7 @@ class DeleteDraftView(TransitionView):
     label = "Supprimer le brouillon"
     icon = "bin"
     is_destructive = True
-    guard = services.check_is_draft
+    guard = staticmethod(services.check_is_draft)
     success_message = "le brouillon est supprimé."
     consequences = ["Le brouillon et ses questions sont supprimés définitivement."]
 
@@ -146,6 +210,7 @@ class DeleteDraftView(TransitionView):
 
 
 class QuestionnaireReadView(ViewSetMixin, PermissionCheckedMixin, TemplateView):
+    request: AuthenticatedRequest
     permission_required = "view"
 
     @cached_property
@@ -190,19 +255,19 @@ class QuestionnaireDetailView(RecordInspectView):
             return f"Envoyé le {french_date(self.object.sent_on)}"
         return f"Brouillon · date limite le {french_date(self.object.due_on)}"
 
-    def get_notices(self) -> list[Notice]:
-        if not self.object.pending_keys:
-            if self.object.sent_on == today() and not self.object.responses.exists():
-                return [Notice("L’envoi se prépare : rechargez cette page dans un instant.", "info")]
-            return []
-        return [Notice("Les destinataires choisis n’ont encore rien reçu : cliquez sur « Envoyer ».", "info")]
+    @cached_property
+    def is_being_sent(self) -> bool:
+        """Whether the worker has yet to create the responses of a long list."""
+        is_sent_today = self.object.sent_on == today() and not self.object.pending_keys
+        return is_sent_today and not self.object.responses.exists()
 
-    @property
-    def header_more_buttons(self) -> list[Button]:  # type: ignore[override]
-        return [
-            Button("Voir le formulaire", url=self.preview_url, icon_name="view"),
-            *super().header_more_buttons,
-        ]
+    def get_notices(self) -> list[Notice]:
+        if self.is_being_sent:
+            return [Notice("L’envoi se prépare : rechargez cette page dans un instant.", "info")]
+        if not self.object.pending_keys:
+            return []
+        text = "Les destinataires choisis n’ont encore rien reçu : relisez, puis cliquez sur « Envoyer »."
+        return [Notice(text, "info", ("Voir le formulaire", self.preview_url))]
 
     @property
     def preview_url(self) -> str:
@@ -211,6 +276,8 @@ class QuestionnaireDetailView(RecordInspectView):
     def get_sections(self) -> list[Any]:
         if not self.object.sent_on:
             return [self.build_questions_section(), self.build_recipients_section()]
+        if self.is_being_sent:
+            return [self.build_questions_section()]
         export_url = reverse("questionnaire:export", args=[self.object.pk])
         return [
             self.build_recipients_section() if self.object.pending_keys else None,
@@ -224,18 +291,18 @@ class QuestionnaireDetailView(RecordInspectView):
         conditions = get_conditions(questions)
         rows = [
             [
-                question.label,
-                ", ".join(question.get_possible_answers()) or question.get_field_type_display(),
+                typographic(question.label),
+                CHOICE_SEPARATOR.join(question.get_possible_answers()) or question.get_field_type_display(),
                 "Oui" if question.required else "Non",
-                str(conditions.get(question.name, "")),
+                typographic(conditions.get(question.name, "")),
             ]
             for question in questions
         ]
         headings = ["Question", "Réponse", "Obligatoire", "Condition"]
+        edit_url = self.get_edit_url()
         preview = ("Voir le formulaire", self.preview_url)
-        return TableSection(
-            "Questions", headings, rows, "Aucune : cliquez sur « Modifier ».", add_link=preview
-        )
+        button = ("Modifier les questions", edit_url) if edit_url else preview
+        return TableSection("Questions", headings, rows, "Aucune question pour l’instant.", add_link=button)
 
     def build_recipients_section(self) -> TableSection:
         recipients = list_pending_addresses(self.object)
@@ -267,7 +334,7 @@ class QuestionnaireViewSet(RecordViewSet):
     inspect_view_class = QuestionnaireDetailView
     search_fields = ("title",)
     ordering = ("-pk",)
-    transitions = (SendView, ClearRecipientsView, DeleteDraftView)
+    transitions = (SendView, ClearRecipientsView, EraseAnswersView, DeleteDraftView)
     extra_views = [("apercu/<int:pk>/", PreviewView, "preview"), ("reponses/<int:pk>/", ExportView, "export")]
     list_display = [
         "title",
@@ -306,8 +373,7 @@ class QuestionnaireViewSet(RecordViewSet):
     )
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Questionnaire]:
-        kind = get_kind(Response)
-        return kind.add_counts(kind.get_campaigns(request.user))
+        return get_kind(Response).add_counts(Questionnaire.objects.visible_to(cast(User, request.user)))
 
     def can_edit(self, record: Questionnaire) -> bool:
         return not get_refusal(services.check_is_draft, record)

@@ -24,6 +24,10 @@ from cms.site.pages.public_forms.form_fields import AccessibleFormBuilder
 
 #: A file would escape the erasure of the people that it names.
 QUESTION_TYPES = [(name, label) for name, label in FIELD_TYPE_CHOICES if name != "file"]
+#: The types in which anything can be written.
+TEXT_TYPES = ("singleline", "multiline")
+#: A choice may contain commas.
+CHOICE_SEPARATOR = " ; "
 
 
 @dataclass(frozen=True)
@@ -118,8 +122,6 @@ class Response(Request):
     organisation = models.ForeignKey(Organisation, models.CASCADE, null=True, related_name="+")
     #: By name of question. One that was not asked has no key.
     answers = models.JSONField("réponses", default=dict, encoder=DjangoJSONEncoder, editable=False)
-    #: The name or the address of who passed it on, until the e-mail that says so is written.
-    passed_by = models.CharField("transmis par", max_length=254, blank=True, editable=False)
 
     class Meta:
         verbose_name = "réponse à un questionnaire"
@@ -143,7 +145,8 @@ class Response(Request):
 
     def read(self, question: Question) -> object:
         """Return the answer to a question, with its type, or None if it was not asked."""
-        return read_answer(self.answers.get(question.name), question.field_type)
+        answer = read_answer(self.answers.get(question.name), question.field_type)
+        return CHOICE_SEPARATOR.join(answer) if isinstance(answer, list) else answer
 
     def list_answers(self) -> list[tuple[str, str]]:
         """Return each question that has an answer, and that answer, in French."""

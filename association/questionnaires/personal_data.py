@@ -17,7 +17,6 @@ if TYPE_CHECKING:
 
 PURPOSE = "Interroger les personnes et les organisations du réseau"
 RETENTION = "Trois ans après la date limite"
-TEXTS = ("answers", "passed_by")
 
 
 def format_answers(response: Response) -> str:
@@ -33,7 +32,7 @@ def erase_responses(rows: QuerySet[Response], subject: Subject) -> None:
     if subject.person_id:
         rows.filter(person=subject.person_id).delete()
     rows.filter(address__in=subject.emails).update(address="")
-    Mentions(subject).redact_rows(rows, *TEXTS)
+    Mentions(subject).redact_rows(rows, "answers")
 
 
 declare_table(
@@ -45,17 +44,16 @@ declare_table(
     person=("person",),
     account=("noted_by",),
     address=("address",),
-    texts=TEXTS,
+    texts=("answers",),
     export_columns={
         "Questionnaire": "questionnaire__title",
         "Reçu le": "asked_on",
         "Répondu le": "answered_at",
         "Réponses": format_answers,
         "Transmis à": "address",
-        "Transmis par": "passed_by",
     },
     related=("questionnaire",),
-    reviewed_columns=("Réponses", "Transmis à", "Transmis par"),
+    reviewed_columns=("Réponses", "Transmis à"),
     active_filter=lambda cutoff: Q(answered_at__gt=cutoff),
     erase=erase_responses,
 )

@@ -11,11 +11,17 @@ from django.utils.html import format_html, format_html_join
 from association.correspondence.requests.kinds import MemberRequestKind
 from association.people.models import User
 from association.questionnaires.models import Questionnaire, Response
-from cms.core.errors import BusinessRuleError
-from cms.requests.kinds import Action, Recipient, RequestLink, register
+from association.questionnaires.services import check_is_sent
+from association.records.social_security import contains_nir
+from cms.requests.kinds import Action, RequestLink, register
 
 #: The types whose field shows a typed value. The others take the stored one.
 LOCALISED_TYPES = ("number", "date", "datetime")
+
+
+def validate_no_nir(text: str) -> None:
+    if contains_nir(text):
+        raise forms.ValidationError("Ce texte semble contenir un numéro de sécurité sociale : retirez-le.")
 
 
 class QuestionnaireLink(RequestLink[Response]):
@@ -50,18 +56,17 @@ class QuestionnaireRequest(MemberRequestKind[Response]):
         title = request.questionnaire.title
         return f"{title} ({request.organisation})" if request.organisation else title
 
-    def send_email(self, request: Response, recipient: Recipient) -> None:
-        super().send_email(request, recipient)
-        if request.passed_by:
-            Response.objects.filter(pk=request.pk).update(passed_by="")
-
     def get_form(self, request: Response, **kwargs: Any) -> forms.BaseForm:
         kwargs["initial"] = request.answers | {
             question.name: request.read(question)
             for question in request.questionnaire.questions.all()
             if question.field_type in LOCALISED_TYPES
         }
-        return request.questionnaire.get_form_class()(**kwargs)
+        form = request.questionnaire.get_form_class()(**kwargs)
+        for field in form.fields.values():
+            if isinstance(field, forms.CharField):
+                field.validators.append(validate_no_nir)
+        return form
 
     def save_answer(self, request: Response, values: Mapping[str, Any], user: User | None) -> None:
         request.answers = dict(values)
@@ -75,5 +80,4 @@ class QuestionnaireRequest(MemberRequestKind[Response]):
         return format_html(html, lines) if lines else ""
 
     def check_action(self, action: Action, campaign: Questionnaire) -> None:
-        if not campaign.sent_on:
-            raise BusinessRuleError("Ce questionnaire n’est pas encore envoyé.")
+        check_is_sent(campaign)

@@ -64,7 +64,7 @@ def build_export(questionnaire: Questionnaire) -> tuple[list[str], Iterator[list
     responses = list(requests.order_by(*kind.name_lookups, "pk"))
     recipients = kind.get_recipients(responses)
     headings = [
-        "Nom" if questionnaire.subject_field == "person" else "Organisation",
+        *(["Nom"] if questionnaire.subject_field == "person" else ["Organisation", "Commune"]),
         "E-mail",
         "Statut",
         "Répondu le",
@@ -73,6 +73,7 @@ def build_export(questionnaire: Questionnaire) -> tuple[list[str], Iterator[list
     rows = (
         [
             str(response),
+            *([response.organisation.city] if response.organisation else []),
             [recipient.address for recipient in recipients.get(response.pk, ())],
             Status(response.request_status).label,
             response.answered_at,

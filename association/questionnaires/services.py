@@ -1,6 +1,6 @@
 """The services that prepare and send a questionnaire, and pass it on. `cms.requests` does the rest."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from datetime import timedelta
 
 from django.db import transaction
@@ -11,24 +11,26 @@ from association.organisations.models import Organisation
 from association.people.models import Person, User
 from association.questionnaires.models import Questionnaire, Response
 from cms.core import audit
+from cms.core.cleaners import canonical_email
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from cms.core.locks import lock_record
+from cms.core.locks import lock_record, lock_record_or_none
 from cms.core.merged_records import get_successor_pk
+from cms.mail.services import queue_email
 from cms.ops.jobs.recovery import resumable
+from cms.privacy.mentions import REDACTED_PLACEHOLDER
 from cms.requests import services as requests
 from cms.requests.kinds import get_kind
-from cms.requests.sending import BATCH_SIZE
+from cms.requests.sending import mark_sent
 
 DEFAULT_DELAY = timedelta(days=14)
+#: The responses of a longer list are created by the worker.
+MAX_ASKED_AT_ONCE = 300
 EMPTY_LIST_MESSAGE = "Cette liste est vide : il n’y a personne à interroger."
 
 
 def _lock(questionnaire: Questionnaire) -> Questionnaire:
-    try:
-        return lock_record(questionnaire)
-    except Questionnaire.DoesNotExist:
-        raise BusinessRuleError("Ce brouillon a été supprimé.") from None
+    return lock_record(questionnaire, if_missing="Ce brouillon a été supprimé.")
 
 
 @transaction.atomic
@@ -76,6 +78,11 @@ def check_is_draft(questionnaire: Questionnaire) -> None:
         )
 
 
+def check_is_sent(questionnaire: Questionnaire) -> None:
+    if not questionnaire.sent_on:
+        raise BusinessRuleError("Ce questionnaire n’est pas encore envoyé.")
+
+
 @transaction.atomic
 def delete_draft(*, questionnaire: Questionnaire, user: User | None = None) -> None:
     """Delete a questionnaire that was never sent, with its questions."""
@@ -108,11 +115,14 @@ def check_has_pending_recipients(questionnaire: Questionnaire) -> None:
 
 
 @transaction.atomic
-def clear_recipients(*, questionnaire: Questionnaire, user: User | None = None) -> None:
-    """Forget those who were chosen and have not been asked."""
+def clear_recipients(
+    *, questionnaire: Questionnaire, keys: Collection[int] = (), user: User | None = None
+) -> None:
+    """Forget some of those who were chosen and have not been asked or, without `keys`, all of them."""
     questionnaire = _lock(questionnaire)
     check_has_pending_recipients(questionnaire)
-    questionnaire.pending_keys = []
+    kept = get_new_recipients(questionnaire, questionnaire.pending_keys if keys else []).exclude(pk__in=keys)
+    questionnaire.pending_keys = sorted(kept.values_list("pk", flat=True))
     questionnaire.save(update_fields=["pending_keys"])
     audit.record(questionnaire, "questionnaires.clear_recipients", user=user)
 
@@ -120,7 +130,7 @@ def clear_recipients(*, questionnaire: Questionnaire, user: User | None = None) 
 def get_new_recipients(
     questionnaire: Questionnaire, chosen: list[int]
 ) -> QuerySet[Person] | QuerySet[Organisation]:
-    """Return those of the chosen keys who were not asked and have not left. A merged record is followed."""
+    """Return the chosen records that were not asked, and have not left or closed. Merges are followed."""
     field = questionnaire.subject_field
     model = Person if field == "person" else Organisation
     keys = set(model.objects.filter(pk__in=chosen).values_list("pk", flat=True))
@@ -129,7 +139,7 @@ def get_new_recipients(
     keys.difference_update(questionnaire.responses.values_list(field, flat=True))
     if model is Person:
         return Person.objects.filter(pk__in=keys, departed_on=None).exclude(source=Person.ERASED)
-    return Organisation.objects.filter(pk__in=keys)
+    return Organisation.objects.filter(pk__in=keys).exclude(closed_on__lte=today())
 
 
 @transaction.atomic
@@ -151,7 +161,7 @@ def send_questionnaire(*, questionnaire: Questionnaire, user: User | None = None
     questionnaire.pending_keys = []
     questionnaire.sent_on = questionnaire.sent_on or today()
     questionnaire.save(update_fields=["pending_keys", "sent_on"])
-    if len(keys) > BATCH_SIZE:
+    if len(keys) > MAX_ASKED_AT_ONCE:
         ask_later.enqueue(questionnaire.pk, keys, user.pk if user else None)
     else:
         _ask(questionnaire, keys, user)
@@ -169,13 +179,11 @@ def _ask(questionnaire: Questionnaire, keys: list[int], user: User | None) -> No
 def ask_later(questionnaire_id: int, keys: list[int], user_id: int | None) -> None:
     """Ask a long list, once. If the questionnaire has ended meanwhile, the list waits to be sent again."""
     with transaction.atomic():
-        questionnaire = (
-            Questionnaire.objects.select_for_update(no_key=True).filter(pk=questionnaire_id).first()
-        )
+        questionnaire = lock_record_or_none(questionnaire_id, Questionnaire.objects)
         if questionnaire is None or not get_new_recipients(questionnaire, keys).exists():
             return
         try:
-            _ask(questionnaire, keys, User.objects.filter(pk=user_id).first())
+            _ask(questionnaire, keys, User.objects.filter(pk=user_id).first() if user_id else None)
         except BusinessRuleError:
             questionnaire.pending_keys = sorted({*questionnaire.pending_keys, *keys})
             questionnaire.save(update_fields=["pending_keys"])
@@ -183,15 +191,46 @@ def ask_later(questionnaire_id: int, keys: list[int], user_id: int | None) -> No
 
 @transaction.atomic
 def pass_on(*, response: Response, address: str, sender: Person | str) -> None:
-    """Send a questionnaire to a colleague of its recipient, who keeps their own link.
+    """Send a questionnaire, answered or not, to a colleague of its recipient, who keeps their own link.
+
+    The e-mail is not tied to the request, or an answer given before it leaves would cancel it.
 
     Args:
         sender: The owner of the link that was used: a person, or an e-mail address.
 
     Raises:
-        BusinessRuleError: It is no longer awaited, or already goes to that address.
+        BusinessRuleError: It takes no more answers, or already goes to that address.
     """
     response = requests.lock_request(response)
-    response.passed_by = sender if isinstance(sender, str) else sender.formal_name
-    response.save(update_fields=["passed_by"])
-    requests.change_recipient(request=response, address=address, ends_links=False)
+    requests.check_can_answer(response)
+    if canonical_email(address) == response.address:
+        raise BusinessRuleError("Le questionnaire est déjà transmis à cette adresse.")
+    response.address = canonical_email(address)
+    response.save(update_fields=["address"])
+    kind = get_kind(Response)
+    [colleague] = kind.get_recipients([response])[response.pk]
+    passed_by = sender if isinstance(sender, str) else sender.formal_name
+    queue_email(
+        kind=kind.mail_kind,
+        to=colleague.address,
+        template=kind.email_template,
+        context=kind.get_email_context(response, colleague) | {"passed_by": passed_by},
+        recipient=colleague.record,
+    )
+    if not response.answered_at:
+        mark_sent(kind, [response])
+    audit.record(response.questionnaire, "requests.change_recipient", data={"request": response.pk})
+
+
+@transaction.atomic
+def erase_answer(*, response: Response, question_name: str = "", user: User | None = None) -> None:
+    """Erase one text of a response, even after the close, or else all of it, which is then awaited again."""
+    response = requests.lock_request(response)
+    if not question_name:
+        response.answers = {}
+        requests.set_awaited(response)
+    elif question_name in response.answers:
+        response.answers[question_name] = REDACTED_PLACEHOLDER
+    response.save()
+    data = {"request": response.pk, "question": question_name}
+    audit.record(response.questionnaire, "questionnaires.erase_answer", user=user, data=data)

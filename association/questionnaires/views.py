@@ -11,7 +11,7 @@ from association.questionnaires import services
 from association.questionnaires.request_kinds import QuestionnaireLink
 from cms.core.errors import BusinessRuleError, get_refusal
 from cms.core.refusals import shows_refusal_on_form
-from cms.requests.services import check_is_awaited
+from cms.requests.services import check_can_answer
 from cms.requests.views import AnswerView, RequestLinkMixin
 from cms.security.rate_limits import is_rate_limited
 from cms.site.pages.public_forms.visitor_forms import EmailAddressForm
@@ -23,12 +23,6 @@ class QuestionnaireView(AnswerView):
     link_class = QuestionnaireLink
     edits_record = True
 
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        context = super().get_context_data(**kwargs)
-        if not get_refusal(check_is_awaited, self.asked):
-            context["pass_on_url"] = reverse("questionnaire_pass_on", kwargs=self.kwargs)
-        return context
-
     @shows_refusal_on_form
     def form_valid(self, form: forms.BaseForm) -> HttpResponse:
         if is_rate_limited(self.request, "questionnaire_answer", key=str(self.asked.pk)):
@@ -37,7 +31,8 @@ class QuestionnaireView(AnswerView):
 
 
 class ColleagueForm(EmailAddressForm):
-    site_web = None  # Only the holder of a link reaches the form, so it needs no honeypot.
+    # Only the holder of a link reaches the form, so it needs no honeypot.
+    site_web = None  # type: ignore[assignment]
     email = forms.EmailField(label="Adresse e-mail de votre collègue", max_length=254)
 
 
@@ -53,7 +48,7 @@ class PassOnView(RequestLinkMixin, FormView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(**kwargs) | {
             "title": self.kind.get_title(self.asked),
-            "refusal": get_refusal(check_is_awaited, self.asked),
+            "refusal": get_refusal(check_can_answer, self.asked),
             "keeps_link": self.sender != self.asked.address,
             "answer_url": reverse("questionnaire_answer", kwargs=self.kwargs),
         }

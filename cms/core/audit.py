@@ -11,11 +11,11 @@ calls `audit.register_app("pages")`.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any, cast
 
 from django.contrib.contenttypes.models import ContentType
-from django.db.models import Model
+from django.db.models import Model, QuerySet
 from django.utils import timezone
 from wagtail.log_actions import LogContext, get_active_log_context
 
@@ -59,6 +59,11 @@ def register_app(app_label: str, *, fields: Mapping[str, str] | None = None) -> 
     """Log every edit of an app's records in the audit log, with the old and new values."""
     audited_apps.add(app_label)
     value_labels.setdefault(app_label, {}).update(fields or {})
+
+
+def restrict_entries(model: type[Model], get_visible: Callable[[Any], QuerySet]) -> None:
+    """Keep the entries of a model, in the site history, to the records that `get_visible(user)` returns."""
+    AuditEntry.visible_records[model] = get_visible
 
 
 def is_audited(model: type[Model]) -> bool:

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from copy import copy
 from typing import TYPE_CHECKING, Any, ClassVar, NoReturn, Self
 
+from django.contrib.contenttypes.models import ContentType
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
 from wagtail.models import BaseLogEntry, BaseLogEntryManager
@@ -38,6 +39,17 @@ class AuditEntryQuerySet(LogEntryQuerySet):
             if not user.has_perm(permission)
         ]
         return self.exclude(action__in=hidden)
+
+    def exclude_hidden_records(self, user: AbstractUser) -> Self:
+        """Exclude the records that the user may not open. Only a superuser sees those that were deleted."""
+        if user.is_superuser:
+            return self
+        entries = self
+        for model, get_visible in AuditEntry.visible_records.items():
+            keys = get_visible(user).order_by().values_list(models.functions.Cast("pk", models.CharField()))
+            is_of_model = models.Q(content_type=ContentType.objects.get_for_model(model))
+            entries = entries.filter(~is_of_model | models.Q(object_id__in=keys))
+        return entries
 
     def update(self, **kwargs: Any) -> NoReturn:
         raise ImmutableAuditLogError
@@ -78,7 +90,7 @@ class AuditEntryManager(BaseAuditEntryManager):
             reader = copy(user)
             user.audit_reader = reader  # type: ignore[attr-defined]
             clear_log_permission_cache(reader)
-        return super().viewable_by_user(reader).exclude_restricted(user)
+        return super().viewable_by_user(reader).exclude_restricted(user).exclude_hidden_records(user)
 
     def for_instance(self, instance: models.Model) -> AuditEntryQuerySet:
         return self.get_for_model(type(instance)).filter(object_id=str(instance.pk))
@@ -92,6 +104,8 @@ class AuditEntry(BaseLogEntry):
 
     #: {action: the permission required to see its entries}. `audit.register()` fills it.
     view_permissions: ClassVar[dict[str, str]] = {}
+    #: {model: the function that returns the records which a user may open}. See `audit.restrict_entries()`.
+    visible_records: ClassVar[dict[type[models.Model], Callable[[Any], models.QuerySet]]] = {}
 
     object_id = models.CharField(max_length=255, db_index=True)  # type: ignore[assignment]
     values = models.JSONField(

@@ -73,7 +73,6 @@ class Migration(migrations.Migration):
                 ('answered_at', models.DateTimeField(editable=False, null=True, verbose_name='répondu le')),
                 ('withdrawn_on', models.DateField(editable=False, null=True, verbose_name='retirée le')),
                 ('answers', models.JSONField(default=dict, editable=False, encoder=django.core.serializers.json.DjangoJSONEncoder, verbose_name='réponses')),
-                ('passed_by', models.CharField(blank=True, editable=False, max_length=254, verbose_name='transmis par')),
                 ('noted_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='enregistré par')),
                 ('organisation', models.ForeignKey(null=True, on_delete=django.db.models.deletion.CASCADE, related_name='+', to='organisations.organisation')),
                 ('person', models.ForeignKey(null=True, on_delete=django.db.models.deletion.CASCADE, related_name='+', to='people.person', verbose_name='personne')),

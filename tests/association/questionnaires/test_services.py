@@ -19,6 +19,7 @@ from association.questions.question import Condition
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.models import AuditEntry
 from cms.mail.models import Message, State
 from cms.requests import services as requests
 from cms.requests.kinds import get_kind
@@ -78,7 +79,7 @@ def test_sending_asks_once_follows_a_merge_and_leaves_out_who_left(anne, luc):
 
 
 def test_worker_asks_a_long_list_once_or_gives_it_back(anne, luc, monkeypatch):
-    monkeypatch.setattr(services, "BATCH_SIZE", 1)
+    monkeypatch.setattr(services, "MAX_ASKED_AT_ONCE", 1)
     draft = create_draft(anne, luc)
     services.send_questionnaire(questionnaire=draft)
     assert not draft.responses.exists()
@@ -131,6 +132,51 @@ def test_passing_on_names_the_sender_once_and_keeps_their_link(anne):
     assert "vous transmet" not in effects.messages[0].text
 
 
+def test_colleague_may_complete_an_answer_until_the_deadline(anne):
+    [response] = ask(anne)
+    answer(response, NO)
+    with record_effects() as effects:
+        services.pass_on(response=response, address=LUC, sender=anne)
+    assert (effects.actions, effects.emails) == (["requests.change_recipient"], [("requests.request", LUC)])
+    assert "déjà enregistrées" in effects.messages[0].text
+    answer(response, YES)
+    assert Message.objects.get(pk=effects.messages[0].pk).state == State.QUEUED
+    assert (response.address, response.next_email_on) == (LUC, None)
+    advance_clock(timedelta(days=15))
+    with pytest.raises(BusinessRuleError, match="close"):
+        services.pass_on(response=response, address="autre@chu.invalid", sender=anne)
+
+
+def test_social_security_number_is_refused(anne):
+    [response] = ask(anne)
+    form = get_kind(Response).get_form(response, data=YES | {"question_3": "Mme D., 2 55 08 14 168 025 38"})
+    assert list(form.errors) == ["question_3"]
+
+
+def test_staff_erase_a_text_or_a_whole_answer(anne, luc):
+    first, second = ask(anne, luc)
+    answer(first, YES)
+    answer(second, YES)
+    with record_effects() as effects:
+        services.erase_answer(response=second)
+        assert list(get_kind(Response).get_awaited().values_list("person", "answers")) == [(luc.pk, {})]
+        requests.close(kind=get_kind(Response), campaign=first.questionnaire)
+        services.erase_answer(response=first, question_name="question_3")
+    erased = "questionnaires.erase_answer"
+    assert (effects.actions, effects.emails) == ([erased, "requests.close", erased], [])
+    kept = Response.objects.get(pk=first.pk)
+    assert (kept.answers, kept.answered_at) == (first.answers | {"question_3": "[effacé]"}, first.answered_at)
+
+
+def test_removed_and_closed_organisations_are_not_asked_and_the_export_names_the_town():
+    kept, removed = OrganisationFactory(city="Albi"), OrganisationFactory()
+    draft = create_draft(kept, removed, OrganisationFactory(closed_on=today()))
+    services.clear_recipients(questionnaire=draft, keys=[removed.pk])
+    services.send_questionnaire(questionnaire=draft)
+    headings, rows = build_export(draft)
+    assert [headings[:2], *(row[:2] for row in rows)] == [["Organisation", "Commune"], [str(kept), "Albi"]]
+
+
 def test_results_count_those_who_were_asked_and_the_export_keeps_types(anne, luc):
     first, second, _, withdrawn = ask(anne, luc, create_person(last_name="Zola"), create_person())
     answer(first, YES)
@@ -147,7 +193,7 @@ def test_results_count_those_who_were_asked_and_the_export_keeps_types(anne, luc
     assert sorted((row[4:] for row in rows), key=str) == [
         [False, None, None, Decimal("2.5"), date(2020, 3, 17)],
         [None] * 5,
-        [True, ["Douleur", "Autre"], "=1+1", Decimal("2.5"), date(2020, 3, 17)],
+        [True, "Douleur ; Autre", "=1+1", Decimal("2.5"), date(2020, 3, 17)],
     ]
 
 
@@ -162,6 +208,8 @@ def test_answers_are_read_only_by_who_may_write_to_their_list(anne, luc, create_
     assert list(get_kind(Response).get_campaigns(secretary)) == [of_mandates.questionnaire]
     assert "Places → 2,5" in read_thread(anne, manager, "questionnaire")[0]
     assert read_thread(anne, secretary, "questionnaire") == []
+    logged = AuditEntry.objects.viewable_by_user(secretary).filter(content_type__model="questionnaire")
+    assert {entry.object_id for entry in logged} == {str(of_mandates.questionnaire_id)}
 
     question = first.questionnaire.questions.get(label="Soins")
     condition = Condition("questionnaire", {"choice": [f"{question.pk}-1"]})

@@ -75,12 +75,22 @@ def get_conditions(questions: Iterable[AbstractQuestion]) -> dict[str, Condition
 
 
 def check_conditions(formset: Any) -> None:
-    """Add an error to each row of the editor whose condition cannot be met, and complete the others."""
+    """Add an error to each row of the editor whose condition cannot be met, and complete the others.
+
+    A condition follows the question that it names when that is reworded.
+    """
     if not formset.is_valid():
         return
     earlier: list[AbstractQuestion] = []
+    new_labels: dict[str, str] = {}
     for row in formset.ordered_forms:
         question = row.instance
+        named = new_labels.get(question.condition_question, question.condition_question)
+        if named != question.condition_question and "condition_question" not in row.changed_data:
+            question.condition_question = named
+            row.changed_data.append("condition_question")  # Only the rows that changed are saved.
+        if former_label := row.initial.get("label"):
+            new_labels[former_label] = question.label
         if question.condition_answer or question.condition_question:
             if condition := find_condition(question, earlier):
                 question.condition_question = condition.question.label
