@@ -60,12 +60,15 @@ def test_selection_becomes_a_draft_whose_questions_freeze_once_sent(staff_client
 
 def test_results_are_shown_and_exported_to_the_role_of_their_list_alone(staff_client, asked):
     answer(asked, YES)
-    names = ("inspect", "export", "preview", "edit", "history", "envoyer")
+    names = ("inspect", "export", "preview", "edit", "history", "envoyer", "effacer-une-reponse")
     urls = {name: reverse(f"questionnaire:{name}", args=[asked.questionnaire_id]) for name in names}
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     assert "Question posée à 1 destinataire." in client.get(urls["inspect"]).text
     cells = load_workbook(BytesIO(client.get(urls["export"]).content)).active[2][6:]
     assert [cell.data_type for cell in cells] == ["s", "n", "d"]
+    client.post(urls["effacer-une-reponse"], {"parts": f"{asked.pk}:question_3"})
+    asked.refresh_from_db()
+    assert asked.answers["question_3"] == "[effacé]"
 
     client = staff_client(Role.GOVERNANCE_SECRETARY)
     assert {client.get(url).status_code for url in urls.values()} == {404}
