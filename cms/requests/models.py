@@ -28,7 +28,7 @@ class Campaign(models.Model):
 
 
 class Request(models.Model):
-    """What is asked of one person or organisation. Only `cms.requests` writes these columns."""
+    """What is asked of one person or organisation."""
 
     asked_on = models.DateField("demandée le", default=today, editable=False)
     #: While it is null, the next e-mail is the request itself. Afterwards it is a reminder.

@@ -319,13 +319,10 @@ def get_noon(day: date) -> datetime:
 
 
 @transaction.atomic
-def change_recipient(
-    *, request: Request, address: str, ends_links: bool = True, user: User | None = None
-) -> None:
+def change_recipient(*, request: Request, address: str, user: User | None = None) -> None:
     """Send a request, and later its reminders, to another address, or to its usual recipients for "".
 
-    Args:
-        ends_links: False when a recipient passes it on, and so keeps their own link.
+    The links already sent end.
 
     Raises:
         BusinessRuleError: The request is not awaited, or already goes there.
@@ -336,9 +333,8 @@ def change_recipient(
     if address == request.address:
         raise BusinessRuleError("La demande est déjà adressée à ce destinataire.")
     kind = get_kind(type(request))
-    if ends_links:
-        kind.link_class.revoke(request)
-        sending.cancel_emails(request)
+    kind.link_class.revoke(request)
+    sending.cancel_emails(request)
     request.address = address
     request.sent_at = None
     request.next_email_on = today()
