@@ -8,4 +8,4 @@ def restore_column(app_label, migration, table, column, definition="varchar(100)
     """Add a dropped column until the test rolls back, and return the models that a migration sees."""
     with connection.cursor() as cursor:
         cursor.execute(f"ALTER TABLE {table} ADD COLUMN {column} {definition}")
-    return MigrationLoader(connection).project_state((app_label, migration)).apps
+    return MigrationLoader(connection, replace_migrations=False).project_state((app_label, migration)).apps

@@ -123,7 +123,7 @@ def test_migration_reads_the_accepted_changes_and_keeps_merges_undoable():
     with connection.cursor() as cursor:
         cursor.execute("ALTER TABLE care_change ADD COLUMN former_centre_id bigint")
     name = "0017_carry_former_values_over"
-    apps = MigrationLoader(connection).project_state(("care", name)).apps
+    apps = MigrationLoader(connection, replace_migrations=False).project_state(("care", name)).apps
     apps.get_model("care", "Change").objects.filter(pk=move.pk).update(former_centre=centre.pk)
 
     import_module(f"care.migrations.{name}").carry_former_values_over(apps, None)

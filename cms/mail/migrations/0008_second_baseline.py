@@ -1,0 +1,7 @@
+"""The point from which this app goes on. `installation.0002_baseline` replaces the migrations before it."""
+
+from django.db import migrations
+
+
+class Migration(migrations.Migration):
+    dependencies = [("outbox", "0007_baseline")]

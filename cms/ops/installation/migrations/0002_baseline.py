@@ -1,0 +1,127 @@
+"""What a new database gets instead of the first baseline and of the migrations listed here."""
+
+from importlib import import_module
+
+from django.db import migrations
+
+from cms.patches.baseline import CreateFinalTables
+
+first = import_module("cms.ops.installation.migrations.0001_baseline")
+team_lists = import_module("association.membership.migrations.0014_one_list_of_organisations")
+
+LATER_MIGRATIONS = [
+    ("sending", "0005_baseline"),
+    ("backoffice", "0003_baseline"),
+    ("backoffice", "0004_saved_lists"),
+    ("sending", "0006_campaign_saved_lists"),
+    ("issues", "0005_baseline"),
+    ("custom_fields", "0003_baseline"),
+    ("core", "0004_baseline"),
+    ("audiences", "0008_baseline"),
+    ("sending", "0007_convert_segments"),
+    ("sending", "0008_remove_campaign_segments"),
+    ("audiences", "0009_delete_segment"),
+    ("backoffice", "0005_list_action_runs"),
+    ("backoffice", "0006_file_permissions"),
+    ("finance", "0014_baseline"),
+    ("finance", "0015_cash_and_deadlines"),
+    ("finance", "0016_name_cash_payments"),
+    ("finance", "0017_move_invoice_files"),
+    ("finance", "0018_drop_own_files"),
+    ("finance", "0019_income_years_and_transfers"),
+    ("billing", "0010_baseline"),
+    ("billing", "0011_move_document_files"),
+    ("billing", "0012_drop_own_files"),
+    ("billing", "0013_income_years"),
+    ("merging", "0002_baseline"),
+    ("care", "0015_baseline"),
+    ("care", "0016_former_values"),
+    ("care", "0017_carry_former_values_over"),
+    ("care", "0018_remove_former_centre"),
+    ("care", "0019_batches_are_requests"),
+    ("charter", "0006_baseline"),
+    ("charter", "0007_funding_invoices"),
+    ("charter", "0008_move_signed_files"),
+    ("catalogue", "0009_baseline"),
+    ("charter", "0009_drop_own_files"),
+    ("catalogue", "0010_announced_to_speakers"),
+    ("catalogue", "0011_fill_announced_to_speakers"),
+    ("catalogue", "0012_announced_to_invitees"),
+    ("people", "0007_baseline"),
+    ("organisations", "0013_baseline"),
+    ("privacy", "0005_baseline"),
+    ("correspondence", "0002_baseline"),
+    ("correspondence", "0003_notes_and_received_emails"),
+    ("correspondence", "0004_move_notes"),
+    ("organisations", "0014_delete_organisationnote"),
+    ("life_events", "0001_initial"),
+    ("charter", "0010_interest_requests"),
+    ("correspondence", "0005_restore_coming_notes"),
+    ("correspondence", "0006_printed_letters"),
+    ("finance", "0020_unexplained_refunds"),
+    ("finance", "0021_unsent_invoices_and_doubtful_lines"),
+    ("finance", "0022_grants_and_pending_lines"),
+    ("meetings", "0005_baseline"),
+    ("outbox", "0007_baseline"),
+    ("governance", "0027_baseline"),
+    ("governance", "0028_keep_sent_convocations"),
+    ("governance", "0029_declaration_files"),
+    ("governance", "0030_pending_minutes"),
+    ("governance", "0031_issue_signed_minutes"),
+    ("governance", "0032_remove_replaced_minutes_file"),
+    ("governance", "0033_officers_follow_the_board"),
+    ("governance", "0034_approvals_are_requests"),
+    ("groups", "0013_baseline"),
+    ("groups", "0014_issue_minutes"),
+    ("groups", "0015_remove_minutes_file"),
+    ("groups", "0016_poll_finds_its_group"),
+    ("knowledge", "0016_baseline"),
+    ("knowledge", "0017_keeps_former_values"),
+    ("knowledge", "0018_reviews_are_requests"),
+    ("meetings", "0006_invitees_are_requests"),
+    ("membership", "0011_baseline"),
+    ("membership", "0012_dues_in_the_ledger"),
+    ("membership", "0013_departures_as_life_events"),
+    ("membership", "0014_one_list_of_organisations"),
+    ("membership", "0015_confirmations_and_signatures_are_requests"),
+    ("observatory", "0010_baseline"),
+    ("observatory", "0011_move_edition_files"),
+    ("observatory", "0012_drop_own_files"),
+    ("observatory", "0013_open_trial_counts"),
+    ("observatory", "0014_convert_report_contents"),
+    ("observatory", "0015_submissions_and_answers_are_requests"),
+    ("pages", "0011_baseline"),
+    ("pages", "0012_conditional_questions"),
+    ("people", "0008_departures_to_events"),
+    ("people", "0009_remove_departure_undo_data"),
+    ("people", "0010_address_given_at"),
+    ("people", "0011_saved_filters_to_questions"),
+    ("privacy", "0006_requester_without_record"),
+    ("quality", "0003_baseline"),
+    ("quality", "0004_opinion_requests"),
+    ("questionnaires", "0001_initial"),
+    ("registration", "0011_baseline"),
+    ("registration", "0012_names_on_orders"),
+    ("registration", "0013_move_certificate_files"),
+    ("registration", "0014_drop_own_files"),
+    ("registration", "0015_invitation_refusals"),
+    ("registration", "0016_refusals_of_people"),
+    ("sending", "0009_campaign_is_hidden_from_sender"),
+    ("steering", "0004_baseline"),
+    ("steering", "0005_acknowledgements_are_requests"),
+]
+HISTORY = [*first.Migration.replaces, *LATER_MIGRATIONS]
+
+
+class Migration(migrations.Migration):
+    dependencies = [*first.Migration.dependencies, ("documents", "0001_initial")]
+
+    replaces = [("installation", "0001_baseline"), *LATER_MIGRATIONS]
+
+    operations = [
+        first.AlterUserTable(database_operations=first.list_user_operations(HISTORY)),
+        CreateFinalTables(HISTORY),
+        # The first rows, and what only PostgreSQL has.
+        *first.Migration.operations[2:],
+        migrations.RunPython(team_lists.add_team_lists),
+    ]
