@@ -4,4 +4,4 @@ from django.db import migrations
 
 
 class Migration(migrations.Migration):
-    dependencies = [("people", "0011_saved_filters_to_questions")]
+    dependencies = [("people", "0001_initial"), ("people", "0011_saved_filters_to_questions")]
