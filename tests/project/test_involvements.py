@@ -119,6 +119,8 @@ SCREENS = {
     "note": pages(PERSON, ORGANISATION),
 }
 ROLES = [role.value for role in Role]
+#: Each role reads only its own rows, so the one row of permissions.tsv says nothing of the others.
+LISTS_OF_OWN_ROWS = {"questionnaire": pages("/admin/questionnaire/")}
 #: The roles of each colleague. Whoever manages events needs another role to open a record.
 COLLEAGUES = [*([role] for role in ROLES), [Role.COMMUNICATION_OFFICER.value, Role.DIRECTORY_MANAGER.value]]
 
@@ -150,7 +152,8 @@ def test_role_reads_no_kind_whose_screens_it_cannot_open(role, table, create_sta
     leaks = set()
     for kind in get_all_involvements():
         is_read = any(kind.get_paths(reading) and kind.is_readable(reading) for reading in readings)
-        if is_read and not any(can_open(table, role, screen) for screen in get_screens(kind)):
+        screens = LISTS_OF_OWN_ROWS.get(kind.code) or get_screens(kind)
+        if is_read and not any(can_open(table, role, screen) for screen in screens):
             leaks.add(kind.code)
     assert leaks == set()
 

@@ -114,7 +114,7 @@ def change(
     if unknown:
         raise TypeError(f"not fields of a meeting: {sorted(unknown)}")
     lock_record(meeting.group)
-    meeting = lock_record(meeting)
+    meeting = lock_record(meeting, GroupMeeting.objects.select_related("group"))
     check_action_allowed(meeting, GroupMeetingAction.CHANGE)
     values = {name: value.strip() if isinstance(value, str) else value for name, value in values.items()}
     before = get_logistics(meeting)
@@ -169,7 +169,7 @@ def convene(*, meeting: GroupMeeting, user: User | None = None) -> NotificationR
             suspended or closed on that day; or there is nobody to invite.
     """
     lock_record(meeting.group)
-    meeting = lock_record(meeting)
+    meeting = lock_record(meeting, GroupMeeting.objects.select_related("group"))
     check_action_allowed(meeting, GroupMeetingAction.CONVENE)
     _check_location(meeting)
     _check_group_is_active(meeting)

@@ -3,9 +3,10 @@
 import pytest
 from django.http import Http404
 
+from association.correspondence.requests.espace_menu import owed_answers
 from association.membership import espace_menu
 from association.membership.espace.organisation import OrganisationView, get_current_affiliations
-from association.membership.models import ConfirmationCampaign
+from association.membership.models import Confirmation, ConfirmationCampaign
 from tests import factories
 from tests.association.row_factories import (
     create_member,
@@ -69,6 +70,7 @@ def test_confirmation_panel_is_for_the_representatives_until_the_answer_or_the_d
     ConfirmationCampaign.objects.create(year=2030, due_on=days_from_today(-1)).confirmations.create(
         organisation=hospital
     )
-    (panel,) = espace_menu.pending_confirmation_panels(make_request_as(anne.user))
+    Confirmation.objects.update(sent_at=factories.now())
+    (panel,) = owed_answers(make_request_as(anne.user))
     assert panel.title.endswith(str(hospital))
     assert panel.due == days_from_today(0)

@@ -35,6 +35,7 @@ from tests.queries import CapturedQueries
 pytestmark = pytest.mark.django_db
 
 NOT_EXPORTED = {
+    "questionnaire": "Each questionnaire exports its own answers.",
     "seat": "Seats have no list: they are shown on the page of their body, and exported with the mandates.",
     "declaredactivity": "Facilities declare these figures on the promise that they stay in the back office.",
 }

@@ -72,6 +72,7 @@ def test_every_form_view_merges_concurrent_edits():
         "JoinStatusView",
         "MergeWithView",
         "OwnDetailsView",  # It shows nothing that is stored, so there is nothing to merge with.
+        "PassOnView",
         "ReadDeclarationView",
         "RequestCalendarLinkView",
         "RequestOrganisationLinkView",

@@ -180,3 +180,16 @@ def test_confidential_body_is_erased_with_its_attachments_unless_the_site_keeps_
     )
     services.erase_secret_body(message)
     assert [bool(message.text), bool(message.html), message.attachments.exists()] == [keeps_bodies] * 3
+
+
+def test_only_waiting_messages_are_cancelled_together_and_lose_their_link(settings):
+    settings.OUTBOX_KEEP_SECRET_BODIES = False
+    waiting, sent = (
+        services.queue_raw_email(kind="outbox.other", to=EVA, subject="Lien", text=PERSONAL_LINK)
+        for _ in range(2)
+    )
+    Message.objects.filter(pk=sent.pk).update(state=State.ACCEPTED)
+    services.cancel_waiting(Message.objects.all())
+    states = dict(Message.objects.values_list("pk", "state"))
+    assert states == {waiting.pk: State.CANCELLED, sent.pk: State.ACCEPTED}
+    assert Message.objects.get(pk=waiting.pk).text == ""

@@ -2,6 +2,7 @@
 
 import pytest
 
+from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from observatory.forwarding.services import forward
 from observatory.models import Alert, Cycle, Forwarding
@@ -25,7 +26,7 @@ def test_explained_alert_is_sent_once_with_replies_to_its_sender(manager):
 
 
 def test_difficulty_told_by_telephone_is_recorded_each_time_without_an_email():
-    answer = Cycle.objects.create().answers.create(organisation=create_facility())
+    answer = Cycle.objects.create(due_on=today()).answers.create(organisation=create_facility())
     difficulty = answer.difficulties.create(theme="rcp", severity=3)
     with record_effects() as effects:
         for authority in ("ars", "inca"):

@@ -92,6 +92,12 @@ def test_opening_asks_the_correspondents_and_not_their_deputies(anne, bruno):
     )
 
 
+def test_schedule_does_nothing_without_a_sentinel(db):
+    with record_effects() as effects:
+        services.run_survey_schedule()
+    assert (effects.actions, effects.emails, Cycle.objects.count()) == ([], [], 0)
+
+
 def test_no_cycle_opens_while_another_awaits_answers_or_twice_a_day_or_without_a_sentinel(cycle, clock):
     Cycle.objects.update(closed_on=march(1))
     assert "aujourd’hui" in services.get_opening_error()

@@ -40,6 +40,10 @@ def registrations(cutoff):
     return [{"session": recent}, {"session": undated}], [{"session": old}, *withdrawn]
 
 
+def responses(cutoff):
+    return [{"answered_at": cutoff + MINUTE}], [{"answered_at": cutoff - MINUTE}, {"answered_at": None}]
+
+
 def subscriptions(cutoff):
     subscription = {
         "newsletter": create_row("issues.Newsletter"),
@@ -91,6 +95,7 @@ LINKS = {
     "observatory.Sentinel": ending("end_on"),
     "people.Affiliation": ending("end_on"),
     "people.InterestDeclaration": declarations,
+    "questionnaires.Response": responses,
     "registration.Registration": registrations,
     "care.TumorBoard_followers": followed_boards,
     "people.PublicProfile": profiles,
