@@ -35,6 +35,7 @@ def test_signed_sealed_and_replaced_minutes_are_issued_with_their_files_and_the_
     sealed = create(state="approved", minutes_version=2)
     add_register_entry(sealed, CONTENT)
     sealed.replaced_minutes.create(version=1, reason="un oubli")
+    restore_column("governance", NAME, "governance_approval", "requested_at", "timestamp")
     apps = restore_column("governance", NAME, "governance_replacedminutes", "file")
     former = storages["private"].save("governance/minutes/v1.pdf", ContentFile(b"v1"))
     apps.get_model("governance", "ReplacedMinutes").objects.update(file=former)
