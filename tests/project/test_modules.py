@@ -59,7 +59,7 @@ SAMPLES = {
     Module.PROJECTS: ("project:index", "projectspage", "steering.reminders", "steering.step"),
     Module.WATCH: ("watchitem:index", None, None, None),
     Module.EDITORIAL_CALENDAR: ("publicationschedule:index", None, "steering.publications", None),
-    Module.ACKNOWLEDGEMENTS: ("acknowledgementround:index", None, "steering.acknowledgements", None),
+    Module.ACKNOWLEDGEMENTS: ("acknowledgementround:index", None, None, None),
 }
 #: A link to this site: in HTML, in the JSON of the sidebar or of the API, or in the sitemap.
 LINK = re.compile(
