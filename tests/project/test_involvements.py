@@ -44,6 +44,8 @@ from tests.shared_fixtures import shared_fixture
 PERSON = "/admin/person/inspect/<int:pk>/"
 ORGANISATION = "/admin/organisation/inspect/<int:pk>/"
 RECORD_SCREENS = {Person: PERSON, Organisation: ORGANISATION}
+#: Each kind of request has its own permission, and permissions.tsv tries one kind.
+REQUEST_SCREENS = "/admin/demandes/<slug:kind>/"
 
 
 def detail(name, key):
@@ -194,11 +196,14 @@ class Colleague:
 
     def is_denied(self, screen):
         """Return whether a screen is refused whatever its row. A 404 in the table speaks of one row only."""
+        if screen.startswith(REQUEST_SCREENS):
+            return False
         return all(self.table[screen, "GET"][role] == DENIED for role in self.roles)
 
     def can_follow(self, url):
         screen = get_route_pattern(urlsplit(url).path)
-        if "/inspect/" in screen and screen not in RECORD_SCREENS.values():
+        is_of_a_row = "/inspect/" in screen or screen.startswith(REQUEST_SCREENS)
+        if is_of_a_row and screen not in RECORD_SCREENS.values():
             return self.can_open_url(url)
         return not self.is_denied(screen)
 
