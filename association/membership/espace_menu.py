@@ -28,6 +28,8 @@ def is_representative(request: HttpRequest) -> bool:
 @register_espace_panel(order=40)
 def pending_proposal_panels(request: HttpRequest) -> list[EspacePanel]:
     """Return a panel for each of the user's change proposals that staff have not answered."""
+    if not is_representative(request):
+        return []
     proposals = ChangeProposal.objects.waiting().filter(proposed_by=request.user).visible_to(request.user)
     return [
         EspacePanel(
