@@ -19,6 +19,7 @@ UPLOAD_PAGES = {
     "/admin/fundingcharter/financement/<int:pk>/",
     "/admin/group/ecrire/<int:pk>/",
     "/admin/groupmeeting/ecrire/<int:pk>/",
+    "/admin/groupmeeting/noter/<int:pk>/",
     "/admin/groupmeeting/publier/<int:pk>/",
     "/admin/grouprole/ecrire/",
     "/admin/images/<int:image_id>/",
