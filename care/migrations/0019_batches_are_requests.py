@@ -13,7 +13,7 @@ def convert(apps, schema_editor):
     schema_editor.connection.check_constraints()  # PostgreSQL alters no table that has pending checks.
     if schema_editor.connection.vendor == "postgresql":  # It keeps the name of a renamed column's index.
         schema_editor.execute(
-            "ALTER INDEX care_validationbatch_recorded_by_id_5740e245"
+            "ALTER INDEX IF EXISTS care_validationbatch_recorded_by_id_5740e245"
             " RENAME TO care_validationbatch_noted_by_id_a3153982"
         )
 
