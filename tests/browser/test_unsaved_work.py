@@ -60,7 +60,7 @@ def test_minutes_survive_leaving_and_an_expired_sign_in_for_their_writer_only(
     expect(page.get_by_role("dialog", name="Un autre compte est connecté")).to_be_visible()
     sign_in_from_dialog(page, "Changer de compte", writer)
     page.get_by_role("button", name="Continuer").click()
-    expect(page.get_by_text("les notes sont enregistrées")).to_be_visible()
+    expect(page.get_by_text("le résumé des débats sont enregistrés")).to_be_visible()
     meeting.refresh_from_db()
     assert meeting.summary == "Une soirée de travail."
     assert questions == ["beforeunload"]
